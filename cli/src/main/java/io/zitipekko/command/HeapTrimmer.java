@@ -18,7 +18,7 @@ final class HeapTrimmer {
     private static final boolean CONCURRENT = "concurrent".equals(System.getProperty(WANTED));
 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
-    private static final long LEAST_GROWTH = 8 << 20;
+    private static final long MIN_GROWTH = 8 << 20;
     private static final Duration FIRST_REPEAT = Duration.ofSeconds(5);
     private static final Duration LAST_REPEAT = Duration.ofHours(1);
 
@@ -68,10 +68,10 @@ final class HeapTrimmer {
         if (since < pause * REST) {
             return;
         }
-        if (size - trimmedSize >= Math.max(LEAST_GROWTH, (trimmedSize - initialSize) / 2)) {
+        if (size - trimmedSize >= Math.max(MIN_GROWTH, (trimmedSize - initialSize) / 2)) {
             repeatAfter = FIRST_REPEAT.toNanos();
             trim();
-        } else if (size - initialSize >= LEAST_GROWTH && since >= repeatAfter) {
+        } else if (size - initialSize >= MIN_GROWTH && since >= repeatAfter) {
             repeatAfter = Math.min(LAST_REPEAT.toNanos(), Math.max(repeatAfter, since) * 4);
             trim();
         }

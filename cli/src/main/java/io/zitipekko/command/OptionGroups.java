@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /** The options of a long help under headings, with the common ones first. Picocli's own groups would change how arguments are parsed. */
 public final class OptionGroups {
     /** A help with more options is long. {@code --help} and {@code --version} do not count. */
-    private static final int MOST_WITHOUT_GROUPS = 15;
+    private static final int MAX_WITHOUT_GROUPS = 15;
 
     /**
      * A line at the margin is a pattern for the last words of commands. Each line below it has a heading and its options in order, as patterns
@@ -113,7 +113,7 @@ public final class OptionGroups {
         if (left.stream()
                         .filter(each -> !each.usageHelp() && !each.versionHelp())
                         .count()
-                <= MOST_WITHOUT_GROUPS) {
+                <= MAX_WITHOUT_GROUPS) {
             return Map.of();
         }
         Map<String, List<OptionSpec>> groups = new LinkedHashMap<>();

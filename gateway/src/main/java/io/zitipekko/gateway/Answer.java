@@ -14,7 +14,7 @@ import org.apache.pekko.util.ByteString;
  * @param reason of a refusal, for administrators; otherwise empty
  */
 record Answer(String status, List<String> headers, String type, String body, String reason) {
-    private static final int LONGEST_REASON = 2_000;
+    private static final int MAX_REASON_LENGTH = 2_000;
 
     private static final String OFFLINE =
             "the machine that runs this web app is offline, or has stopped serving it. Try again later, or tell your administrator";
@@ -32,8 +32,8 @@ record Answer(String status, List<String> headers, String type, String body, Str
 
     /** @param page whether a person reads it, and not a script */
     static Answer refusal(String status, String reason, boolean page) {
-        String text =
-                reason.substring(0, Math.min(reason.length(), LONGEST_REASON)).replaceAll("[\\p{Cc}\\p{Cf}]", "?");
+        String text = reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH))
+                .replaceAll("[\\p{Cc}\\p{Cf}]", "?");
         return page
                 ? new Answer(
                         status,

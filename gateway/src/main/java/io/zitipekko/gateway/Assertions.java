@@ -37,7 +37,7 @@ final class Assertions {
     /** Libraries refuse a token from the future, and an app's clock may be behind. */
     private static final Duration BACKDATED = Duration.ofMinutes(1);
     /** Servers commonly take 8 KiB for a header. */
-    private static final int MOST_GROUP_BYTES = 4 << 10;
+    private static final int MAX_GROUP_BYTES = 4 << 10;
 
     private final WebKey key;
     private final String issuer;
@@ -94,7 +94,7 @@ final class Assertions {
         List<String> groups = person.groups();
         // All or none, because a missing group can lift an app's ban.
         if (withGroups
-                && JSONArrayUtils.toJSONString(groups).getBytes(StandardCharsets.UTF_8).length <= MOST_GROUP_BYTES) {
+                && JSONArrayUtils.toJSONString(groups).getBytes(StandardCharsets.UTF_8).length <= MAX_GROUP_BYTES) {
             claims.claim("groups", groups);
         } else {
             claims.claim("groups_omitted", true);

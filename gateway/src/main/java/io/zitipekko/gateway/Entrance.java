@@ -39,7 +39,7 @@ record Entrance(
     private static final Pattern NONCE = Pattern.compile("[\\w-]{32}");
     private static final Pattern PATH = Pattern.compile("/[^\\x00-\\x20\\x7f]*+");
     /** The portal takes 16 KiB for a whole URL. */
-    private static final int LONGEST_PATH = 14_000;
+    private static final int MAX_PATH_LENGTH = 14_000;
 
     /**
      * A service worker may answer every navigation from its cache, so that no login begins or arrives. But browsers look for
@@ -228,7 +228,7 @@ record Entrance(
                 .orElseGet(Entrance::newNonce);
         String path = URLEncoder.encode(request.line().target(), StandardCharsets.ISO_8859_1);
         return Answer.redirect(portal + "/portal/apps/open?app=" + name + "&nonce=" + BrowserSessions.hash(nonce)
-                        + "&path=" + (path.length() > LONGEST_PATH ? "%2F" : path))
+                        + "&path=" + (path.length() > MAX_PATH_LENGTH ? "%2F" : path))
                 .with("Set-Cookie: " + BrowserCookie.NONCE.set(nonce, NONCE_LIFETIME, false));
     }
 

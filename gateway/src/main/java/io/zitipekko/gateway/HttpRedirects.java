@@ -31,10 +31,10 @@ import org.slf4j.LoggerFactory;
 public final class HttpRedirects {
     private static final Logger LOG = LoggerFactory.getLogger(HttpRedirects.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final int MOST_CONNECTIONS = 128;
+    private static final int MAX_CONNECTIONS = 128;
 
     private final PublicName name;
-    private final Strangers open = new Strangers(MOST_CONNECTIONS);
+    private final Strangers open = new Strangers(MAX_CONNECTIONS);
 
     private HttpRedirects(PublicName name) {
         this.name = name;
@@ -48,7 +48,7 @@ public final class HttpRedirects {
         }
         HttpRedirects redirects = new HttpRedirects(name);
         try {
-            TcpListener.open(system, new InetSocketAddress(name.bind().host(), port), MOST_CONNECTIONS)
+            TcpListener.open(system, new InetSocketAddress(name.bind().host(), port), MAX_CONNECTIONS)
                     .connections()
                     .to(Sink.foreach(socket -> redirects.serve(system, socket)))
                     .run(system);

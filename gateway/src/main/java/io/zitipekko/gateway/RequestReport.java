@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Follows one request, and publishes how it has ended. Nothing else reports a request. Only the stage's thread uses it. */
 final class RequestReport {
-    private static final int LONGEST_METHOD = 32;
-    private static final int LONGEST_PATH = 1_000;
+    private static final int MAX_METHOD_LENGTH = 32;
+    private static final int MAX_PATH_LENGTH = 1_000;
 
     /** Ends a connection on which neither side has sent anything for too long. */
     static final class IdleException extends IOException {
@@ -98,7 +98,7 @@ final class RequestReport {
                         site == null ? null : site.app().service(),
                         device == null ? null : caller(view, device),
                         from,
-                        line == null ? "" : clipped(line.method(), LONGEST_METHOD),
+                        line == null ? "" : clipped(line.method(), MAX_METHOD_LENGTH),
                         line == null ? "" : path(line.target()),
                         status,
                         outcome.requestBytes(),
@@ -150,7 +150,7 @@ final class RequestReport {
         while (end < target.length() && target.charAt(end) != '?' && target.charAt(end) != '#') {
             end++;
         }
-        return target.startsWith("/") ? clipped(target.substring(0, end), LONGEST_PATH) : "";
+        return target.startsWith("/") ? clipped(target.substring(0, end), MAX_PATH_LENGTH) : "";
     }
 
     private static String clipped(String text, int longest) {

@@ -9,7 +9,7 @@ import java.util.Set;
 
 /** Adds the present controllers of a network to those of an identity. */
 final class KnownControllers {
-    private static final int MOST = 32;
+    private static final int MAX_COUNT = 32;
 
     private KnownControllers() {}
 
@@ -32,7 +32,7 @@ final class KnownControllers {
         all.addAll(present);
         spellings.keySet().stream().filter(each -> !removed.contains(each)).forEach(all::add);
         return all.stream()
-                .limit(MOST)
+                .limit(MAX_COUNT)
                 .map(each -> spellings.getOrDefault(each, each))
                 .toList();
     }

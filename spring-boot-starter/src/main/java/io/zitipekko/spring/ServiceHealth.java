@@ -13,7 +13,7 @@ import org.springframework.core.env.Environment;
 /** Up while the application is logged in and a router offers each of its services. */
 record ServiceHealth(boolean up, Map<String, Object> details) {
     static final String UNREACHABLE = "the network cannot be reached";
-    private static final int PATIENCE_SECONDS = 5;
+    private static final int TIMEOUT_SECONDS = 5;
 
     /** Throws if the application is not logged in. */
     static ServiceHealth of(ZitiSockets sockets, Environment environment)
@@ -21,7 +21,7 @@ record ServiceHealth(boolean up, Map<String, Object> details) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put(
                 "identity",
-                sockets.context().identityName().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS));
+                sockets.context().identityName().toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
         boolean up = true;
         for (ServiceBinding hosted : sockets.hosted()) {
             List<String> routers = hosted.routers();

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ManagementChannel implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
-    private static final int LONGEST_MESSAGE = 64 << 20;
+    private static final int MAX_MESSAGE_LENGTH = 64 << 20;
     /** A request that each controller answers and that changes nothing: no node has an empty name. */
     private static final byte[] WITHOUT_EFFECT =
             TogglePipeTracesRequest.newBuilder().setAppRegex("^$").build().toByteArray();
@@ -104,7 +104,7 @@ public final class ManagementChannel implements AutoCloseable {
     }
 
     private static Arrival decode(byte[] frame) {
-        FrameDecoder decoder = FrameDecoder.forDialer(FrameLimits.ofTotal(LONGEST_MESSAGE));
+        FrameDecoder decoder = FrameDecoder.forDialer(FrameLimits.ofTotal(MAX_MESSAGE_LENGTH));
         decoder.feed(ByteString.fromArrayUnsafe(frame));
         try {
             Message message = decoder.next();

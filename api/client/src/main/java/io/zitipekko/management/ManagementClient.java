@@ -58,7 +58,7 @@ public final class ManagementClient {
     private static final String MANAGEMENT = "/edge/management/v1/";
     private static final String FABRIC = "/fabric/v1/";
     private static final Duration TIMEOUT = RequestSettings.DEFAULTS.timeout();
-    private static final int LARGEST_ANSWER = 64 << 20;
+    private static final int MAX_ANSWER_SIZE = 64 << 20;
     private static final int MISSING = 404;
     private static final int OTHER_METHOD = 405;
     /** Answers to the end of a session that has ended already. */
@@ -128,7 +128,7 @@ public final class ManagementClient {
         this.handshakes = new Handshakes(HEAD_START, HANDSHAKE_WITHIN);
         this.credentials = List.copyOf(credentials);
         this.tls = tls;
-        this.http = HttpsCalls.ofAdministrator(tls, settings.timeout(), LARGEST_ANSWER);
+        this.http = HttpsCalls.ofAdministrator(tls, settings.timeout(), MAX_ANSWER_SIZE);
         this.settings = settings;
         this.base = MANAGEMENT;
     }
@@ -140,7 +140,7 @@ public final class ManagementClient {
         this.tls = other.tls;
         this.http = settings.timeout().equals(other.settings.timeout())
                 ? other.http
-                : HttpsCalls.ofAdministrator(tls, settings.timeout(), LARGEST_ANSWER);
+                : HttpsCalls.ofAdministrator(tls, settings.timeout(), MAX_ANSWER_SIZE);
         this.settings = settings;
         this.base = base;
     }
@@ -176,7 +176,7 @@ public final class ManagementClient {
 
     /** The management API of a controller, for a log-in. */
     public static ControllerSite site(String url, SSLContext tls) {
-        return new ControllerSite(HttpsCalls.ofAdministrator(tls, TIMEOUT, LARGEST_ANSWER), api(url));
+        return new ControllerSite(HttpsCalls.ofAdministrator(tls, TIMEOUT, MAX_ANSWER_SIZE), api(url));
     }
 
     /** Logs in with a password and returns the session's token. */
@@ -195,7 +195,7 @@ public final class ManagementClient {
     public static List<X509Certificate> fetchAuthorities(String url) {
         try {
             SSLContext context = SslContexts.anonymousClient(new AcceptUnverified());
-            HttpAnswer answer = HttpsCalls.ofAdministrator(context, TIMEOUT, LARGEST_ANSWER)
+            HttpAnswer answer = HttpsCalls.ofAdministrator(context, TIMEOUT, MAX_ANSWER_SIZE)
                     .sendAndWait("GET", URI.create(url + "/.well-known/est/cacerts"), Map.of(), null);
             if (answer.status() != 200) {
                 throw new ManagementException(url + " did not send its CA bundle (status " + answer.status()

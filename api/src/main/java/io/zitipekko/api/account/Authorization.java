@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  * @param query as it came
  */
 record Authorization(AuthenticationRequest request, String query, String origin) {
-    private static final int LONGEST = 4096;
+    private static final int MAX_LENGTH = 4096;
 
     /** Any port, because a command takes one that is free (RFC 8252, section 7.3). */
     private static final Pattern LOOPBACK =
@@ -40,7 +40,7 @@ record Authorization(AuthenticationRequest request, String query, String origin)
     /** @throws IllegalArgumentException with the reason. The browser must then stay here */
     static Authorization parse(String query, String origin) {
         AuthenticationRequest request;
-        require(query.length() <= LONGEST, "it is longer than " + LONGEST + " characters");
+        require(query.length() <= MAX_LENGTH, "it is longer than " + MAX_LENGTH + " characters");
         try {
             request = AuthenticationRequest.parse(URLUtils.parseParameters(query));
         } catch (ParseException e) {

@@ -39,10 +39,10 @@ final class AuthenticationRoutes {
             .withZone(ZoneOffset.UTC);
 
     /** Enrollments and administrators create such names, too. OpenZiti refuses their log-in. */
-    private static final int SHORTEST_USERNAME = 1;
+    private static final int MIN_USERNAME_LENGTH = 1;
 
-    private static final int LONGEST_TEXT = 255;
-    private static final int MOST_CONFIG_TYPES = 500;
+    private static final int MAX_TEXT_LENGTH = 255;
+    private static final int MAX_CONFIG_TYPES = 500;
     private static final List<String> ENV_FIELDS =
             List.of("arch", "os", "osRelease", "osVersion", "domain", "hostname");
     private static final List<String> SDK_FIELDS =
@@ -187,11 +187,11 @@ final class AuthenticationRoutes {
     }
 
     private static String username(LoginBody body) {
-        return credential("username", body.username(), SHORTEST_USERNAME);
+        return credential("username", body.username(), MIN_USERNAME_LENGTH);
     }
 
     private static String password(LoginBody body) {
-        return credential("password", body.password(), PasswordHashing.SHORTEST);
+        return credential("password", body.password(), PasswordHashing.MIN_LENGTH);
     }
 
     /** Refuses a user name or password that is shorter or longer than any valid one. */
@@ -199,9 +199,9 @@ final class AuthenticationRoutes {
         if (value == null || value.isEmpty()) {
             throw ApiErrors.couldNotValidate(field, "username and password fields are required", null);
         }
-        if (value.length() < shortest || value.length() > PasswordHashing.LONGEST) {
+        if (value.length() < shortest || value.length() > PasswordHashing.MAX_LENGTH) {
             throw ApiErrors.inBody(
-                    field, "should be " + shortest + " to " + PasswordHashing.LONGEST + " characters long", null);
+                    field, "should be " + shortest + " to " + PasswordHashing.MAX_LENGTH + " characters long", null);
         }
         return value;
     }
@@ -210,8 +210,8 @@ final class AuthenticationRoutes {
         if (wanted == null) {
             return List.of();
         }
-        if (wanted.size() > MOST_CONFIG_TYPES) {
-            throw ApiErrors.couldNotValidate("configTypes", "at most " + MOST_CONFIG_TYPES + " entries", wanted.size());
+        if (wanted.size() > MAX_CONFIG_TYPES) {
+            throw ApiErrors.couldNotValidate("configTypes", "at most " + MAX_CONFIG_TYPES + " entries", wanted.size());
         }
         return wanted.stream().filter(Objects::nonNull).map(String::valueOf).toList();
     }
@@ -226,7 +226,7 @@ final class AuthenticationRoutes {
         for (String field : fields) {
             Object value = known.get(field);
             if (value instanceof String text && !text.isEmpty()) {
-                if (text.length() > LONGEST_TEXT) {
+                if (text.length() > MAX_TEXT_LENGTH) {
                     throw tooLong(name + "." + field, text);
                 }
                 out.put(field, text);
@@ -237,6 +237,6 @@ final class AuthenticationRoutes {
 
     private static ApiError tooLong(String field, String text) {
         return ApiErrors.couldNotValidate(
-                field, "should be at most " + LONGEST_TEXT + " characters, has " + text.length(), null);
+                field, "should be at most " + MAX_TEXT_LENGTH + " characters, has " + text.length(), null);
     }
 }

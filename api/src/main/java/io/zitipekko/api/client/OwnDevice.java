@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /** What a person's device may change about itself, once it has proved its key. */
 final class OwnDevice {
     private static final Logger LOG = LoggerFactory.getLogger(OwnDevice.class);
-    private static final int LONGEST_HOST = 255;
+    private static final int MAX_HOST_LENGTH = 255;
 
     private final ClientContext context;
 
@@ -34,7 +34,7 @@ final class OwnDevice {
      */
     CompletionStage<?> reportHost(Identity device, RequestContext request) {
         String given = request.parameter("host").orElse("");
-        String host = given.substring(0, Math.min(given.length(), LONGEST_HOST));
+        String host = given.substring(0, Math.min(given.length(), MAX_HOST_LENGTH));
         Identity before = context.view().get(Identities.TYPE, device.id()).orElse(device);
         if (host.isEmpty() || host.equals(before.envInfo().get("hostname"))) {
             return CompletableFuture.completedStage(null);

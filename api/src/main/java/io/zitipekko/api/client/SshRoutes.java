@@ -59,7 +59,7 @@ import java.util.concurrent.CompletionStage;
 
 /** What {@code up} needs for SSH, as a client and as a host. These are our own operations. */
 final class SshRoutes {
-    private static final int LONGEST_USER = 128;
+    private static final int MAX_USER_LENGTH = 128;
 
     /** If all clients poll, they ask about this often in a second, unless that would make them wait past the longest pause. */
     private static final int LISTS_PER_SECOND = 50;
@@ -68,9 +68,9 @@ final class SshRoutes {
     /** So many machines or services cost as much as the request itself. */
     private static final int ROWS_PER_LIST = 50;
 
-    private static final int SHORTEST_PAUSE_SECONDS = 10;
+    private static final int MIN_PAUSE_SECONDS = 10;
     private static final int PAUSE_WITHOUT_SSH_SECONDS = 60;
-    private static final int LONGEST_PAUSE_SECONDS = 300;
+    private static final int MAX_PAUSE_SECONDS = 300;
     private static final int MAX_OTHER_USERS = 10;
 
     private final ClientContext context;
@@ -116,11 +116,11 @@ final class SshRoutes {
         if (request.header(KeptConnections.HEADER).isEmpty()) {
             fair = Math.max(fair, view.count(Identities.TYPE) / HANDSHAKES_PER_SECOND);
         }
-        long least = services == 0 ? PAUSE_WITHOUT_SSH_SECONDS : SHORTEST_PAUSE_SECONDS;
+        long least = services == 0 ? PAUSE_WITHOUT_SSH_SECONDS : MIN_PAUSE_SECONDS;
         return ApiResponse.ok(new SshMachines(
                 machines,
                 host,
-                Math.min(LONGEST_PAUSE_SECONDS, Math.max(least, fair)),
+                Math.min(MAX_PAUSE_SECONDS, Math.max(least, fair)),
                 digest.map(known -> new SshMachines.Version(known, view.index()))));
     }
 
@@ -221,7 +221,8 @@ final class SshRoutes {
     private static String shown(String user) {
         return SshNames.isUser(user)
                 ? user
-                : "'" + PlainText.of(user.length() > LONGEST_USER ? user.substring(0, LONGEST_USER) + "…" : user) + "'";
+                : "'" + PlainText.of(user.length() > MAX_USER_LENGTH ? user.substring(0, MAX_USER_LENGTH) + "…" : user)
+                        + "'";
     }
 
     /** A host stops commands after a no, so only an up-to-date controller gives one. The answer is the same for every reason. */

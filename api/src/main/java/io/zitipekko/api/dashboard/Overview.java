@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /** The figures and the map of the network. The map is bounded; the counts tell what it leaves out. */
 public record Overview(Counts counts, List<Controller> controllers, List<Router> routers, List<Link> links) {
 
-    static final int MOST_ROUTERS = 600;
+    static final int MAX_ROUTERS = 600;
 
     /** Up to this many links are all drawn. */
     static final int ALL_LINKS = 200;
@@ -59,7 +59,7 @@ public record Overview(Counts counts, List<Controller> controllers, List<Router>
         Set<String> drawn = network.routers.stream()
                 .sorted(Comparator.comparing((Router router) -> router.problem().isEmpty())
                         .thenComparingInt(router -> -router.circuits()))
-                .limit(MOST_ROUTERS)
+                .limit(MAX_ROUTERS)
                 .map(Router::name)
                 .collect(Collectors.toSet());
         boolean all = network.links.size() <= ALL_LINKS;

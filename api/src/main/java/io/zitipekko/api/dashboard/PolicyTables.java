@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** The policies, apart from those of grants. Only the rows of one page are built. */
 record PolicyTables(Snapshot network, AccessTables access) {
-    private static final int MOST_NAMES = 10;
+    private static final int MAX_NAMES = 10;
 
     /**
      * Says that {@code who} {@code may} do something with {@code what}.
@@ -103,18 +103,18 @@ record PolicyTables(Snapshot network, AccessTables access) {
         ModelView view = network.view;
         return new PolicyRow(
                 policy.name(),
-                Names.of(access.written(policy.identityRoles(), policy.semantic()), MOST_NAMES),
+                Names.of(access.written(policy.identityRoles(), policy.semantic()), MAX_NAMES),
                 policy.type() == PolicyType.DIAL ? "reach" : "host",
-                Names.of(services(view.policies().selectedServices(policy.id()).stream()), MOST_NAMES),
+                Names.of(services(view.policies().selectedServices(policy.id()).stream()), MAX_NAMES),
                 Names.of(
                         view.policies().selectedPostureChecks(policy.id()).stream()
                                 .flatMap(id -> view.get(PostureChecks.TYPE, id).stream())
                                 .map(PostureCheck::name),
-                        MOST_NAMES));
+                        MAX_NAMES));
     }
 
     private static PolicyRow row(String name, Stream<String> who, String may, Stream<String> what) {
-        return new PolicyRow(name, Names.of(who, MOST_NAMES), may, Names.of(what, MOST_NAMES), new Names(List.of(), 0));
+        return new PolicyRow(name, Names.of(who, MAX_NAMES), may, Names.of(what, MAX_NAMES), new Names(List.of(), 0));
     }
 
     private Stream<String> services(Stream<ServiceId> ids) {

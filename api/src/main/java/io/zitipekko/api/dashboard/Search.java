@@ -9,19 +9,18 @@ import java.util.stream.Stream;
 
 /** The rows that a viewer wants of a table: one page of those that contain a text, in any letter case. */
 public record Search(String text, int offset, int limit) {
-    private static final int MOST_ROWS = 100;
-    private static final int LONGEST_TEXT = 200;
+    private static final int MAX_ROWS = 100;
+    private static final int MAX_TEXT_LENGTH = 200;
 
     /** @param total the rows of all pages */
     public record Found<R>(int total, int offset, List<R> rows) {}
 
     public static Search of(RequestContext request) {
         String text = request.parameter("search").orElse("").strip();
-        if (text.length() > LONGEST_TEXT) {
-            throw ApiErrors.couldNotValidate("search", "expected at most " + LONGEST_TEXT + " characters", null);
+        if (text.length() > MAX_TEXT_LENGTH) {
+            throw ApiErrors.couldNotValidate("search", "expected at most " + MAX_TEXT_LENGTH + " characters", null);
         }
-        return new Search(
-                text, number(request, "offset", 0, Integer.MAX_VALUE), number(request, "limit", 1, MOST_ROWS));
+        return new Search(text, number(request, "offset", 0, Integer.MAX_VALUE), number(request, "limit", 1, MAX_ROWS));
     }
 
     private static int number(RequestContext request, String name, int least, int most) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * has a limit, beyond which they cost up to half a core. Thread-safe.
  */
 public final class SharedResult<T> {
-    private static final Duration SHORTEST = Duration.ofSeconds(2);
+    private static final Duration MIN_DURATION = Duration.ofSeconds(2);
     private static final Duration MAX_REST = Duration.ofSeconds(10);
     private static final int REST_PER_WORK = 19;
 
@@ -53,7 +53,7 @@ public final class SharedResult<T> {
         return mine.completeAsync(compute, Runnable::run).whenComplete((_, _) -> {
             Duration work = Duration.ofNanos(nanos.getAsLong() - began);
             Duration rest = Collections.min(List.of(work.multipliedBy(REST_PER_WORK), MAX_REST));
-            after.apply(Collections.max(List.of(SHORTEST, rest, work))).execute(() -> current.set(null));
+            after.apply(Collections.max(List.of(MIN_DURATION, rest, work))).execute(() -> current.set(null));
         });
     }
 }

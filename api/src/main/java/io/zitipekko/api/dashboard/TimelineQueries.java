@@ -12,7 +12,7 @@ import java.util.Objects;
 
 /** Reads what a chart asks for. The browser chooses the first hour, because it knows when its days begin. */
 final class TimelineQueries {
-    private static final int MOST_SERVICES = 1000;
+    private static final int MAX_SERVICES = 1000;
 
     private TimelineQueries() {}
 
@@ -40,7 +40,7 @@ final class TimelineQueries {
         List<String> services = network.view.policies().services(identity.id(), PolicyType.BIND).stream()
                 .map(ServiceId::value)
                 .sorted()
-                .limit(MOST_SERVICES)
+                .limit(MAX_SERVICES)
                 .toList();
         return new Timeline.Query("", identity.id().value(), services, from);
     }

@@ -27,7 +27,7 @@ final class Traffic {
 
     private final Map<String, Report> reports = new ConcurrentHashMap<>();
 
-    private static final int MOST_CIRCUITS = 20_000;
+    private static final int MAX_CIRCUITS = 20_000;
 
     /** By circuit, the most recently used last. Guarded by itself. */
     private final Map<String, DirectBytes> direct = new LinkedHashMap<>(16, 0.75f, true);
@@ -47,7 +47,7 @@ final class Traffic {
         if (more.total() > 0) {
             synchronized (direct) {
                 direct.merge(usage.id(), more, DirectBytes::plus);
-                if (direct.size() > MOST_CIRCUITS) {
+                if (direct.size() > MAX_CIRCUITS) {
                     direct.remove(direct.keySet().iterator().next());
                 }
             }

@@ -61,8 +61,8 @@ public final class DiagnosisRoutes {
     private static final Access READ_ALL = Access.permission("diagnosis", Access.Action.READ);
 
     private static final int DEFAULT_LIMIT = 5;
-    private static final int LARGEST_LIMIT = 500;
-    private static final int LONGEST_PARAMETER = 4096;
+    private static final int MAX_LIMIT = 500;
+    private static final int MAX_PARAMETER_LENGTH = 4096;
 
     private final Diagnosis diagnosis;
     private final ClientContext context;
@@ -257,8 +257,8 @@ public final class DiagnosisRoutes {
 
     private CompletionStage<ApiResponse> status(RequestContext request) {
         String limit = optional(request, "limit").orElse(Integer.toString(DEFAULT_LIMIT));
-        if (!limit.matches("\\d{1,3}") || Integer.parseInt(limit) > LARGEST_LIMIT) {
-            throw ApiErrors.couldNotValidate("limit", "expected 0 to " + LARGEST_LIMIT, limit);
+        if (!limit.matches("\\d{1,3}") || Integer.parseInt(limit) > MAX_LIMIT) {
+            throw ApiErrors.couldNotValidate("limit", "expected 0 to " + MAX_LIMIT, limit);
         }
         return diagnosis
                 .checkedHealth(request.requireCaller().identityId(), Integer.parseInt(limit))
@@ -294,8 +294,9 @@ public final class DiagnosisRoutes {
 
     private static Optional<String> optional(RequestContext request, String parameter) {
         Optional<String> value = request.parameter(parameter).filter(text -> !text.isEmpty());
-        if (value.filter(text -> text.length() > LONGEST_PARAMETER).isPresent()) {
-            throw ApiErrors.couldNotValidate(parameter, "expected at most " + LONGEST_PARAMETER + " characters", null);
+        if (value.filter(text -> text.length() > MAX_PARAMETER_LENGTH).isPresent()) {
+            throw ApiErrors.couldNotValidate(
+                    parameter, "expected at most " + MAX_PARAMETER_LENGTH + " characters", null);
         }
         return value;
     }

@@ -21,7 +21,7 @@ final class DownloadSlots {
     static final int AT_ONCE = 8;
     static final int PER_ADDRESS = 3;
     static final int BURST = 100;
-    static final Duration LONGEST = Duration.ofMinutes(30);
+    static final Duration MAX_DURATION = Duration.ofMinutes(30);
 
     /** The body of an answer to HEAD, or to a client that has left, is never read, so its slot has to expire. */
     static final Duration UNTIL_FIRST_READ = Duration.ofSeconds(10);
@@ -58,7 +58,7 @@ final class DownloadSlots {
     }
 
     private synchronized Instant prolong(Object download) {
-        Instant end = clock.instant().plus(LONGEST);
+        Instant end = clock.instant().plus(MAX_DURATION);
         return taken.computeIfPresent(download, (_, slot) -> new Slot(slot.address(), end)) == null ? Instant.MIN : end;
     }
 

@@ -22,7 +22,7 @@ import org.apache.pekko.util.ByteString;
 final class ListBody extends ByteArrayOutputStream {
     private static final long SHARE_OF_HEAP = 8;
     /** The length of an answer is an int. */
-    private static final long LONGEST = 1 << 30;
+    private static final long MAX_LENGTH = 1 << 30;
 
     private final long most;
     private final SharedMemory memory;
@@ -36,7 +36,7 @@ final class ListBody extends ByteArrayOutputStream {
 
     /** @throws ApiError 400 if the list takes more than an eighth of the heap or 1 GiB, 429 if other long answers leave no memory for it */
     static <E> ByteString write(List<E> items, Function<E, JsonNode> describe, JsonNode meta) {
-        return new ListBody(Math.min(LONGEST, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP), LongAnswers.MEMORY)
+        return new ListBody(Math.min(MAX_LENGTH, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP), LongAnswers.MEMORY)
                 .written(items, describe, meta);
     }
 

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
  * operation with an error. protocol/06 section 7.
  */
 final class ClusterRoutes {
-    private static final Duration LONGEST_ANSWER = Duration.ofSeconds(8);
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(8);
 
     private final Optional<ClusterMembership> membership;
 
@@ -86,7 +86,7 @@ final class ClusterRoutes {
         return done(members.add(address, voter, request.author()))
                 .toCompletableFuture()
                 .copy()
-                .completeOnTimeout(ApiResponse.empty(), LONGEST_ANSWER.toMillis(), TimeUnit.MILLISECONDS);
+                .completeOnTimeout(ApiResponse.empty(), ANSWER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private CompletionStage<ApiResponse> remove(RequestContext request) {

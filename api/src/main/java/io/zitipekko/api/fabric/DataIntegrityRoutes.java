@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * the program.
  */
 public final class DataIntegrityRoutes {
-    private static final int MOST_FINDINGS = 1000;
+    private static final int MAX_FINDINGS = 1000;
 
     private final Model model;
     private final AtomicBoolean running = new AtomicBoolean();
@@ -69,7 +69,7 @@ public final class DataIntegrityRoutes {
     private void check(ModelView view, Instant started) {
         try {
             List<String> findings = findings(view);
-            last.set(new Check(started, Instant.now(), findings, findings.size() >= MOST_FINDINGS, null));
+            last.set(new Check(started, Instant.now(), findings, findings.size() >= MAX_FINDINGS, null));
         } catch (RuntimeException e) {
             last.set(new Check(started, Instant.now(), List.of(), false, Explanation.of(e)));
         } finally {
@@ -88,7 +88,7 @@ public final class DataIntegrityRoutes {
             EntityType<?> target = reference.target().get();
             for (E entity : view.all(type)) {
                 for (String id : reference.key().of().apply(entity)) {
-                    if (findings.size() < MOST_FINDINGS
+                    if (findings.size() < MAX_FINDINGS
                             && view.get(target, target.idOf().apply(id)).isEmpty()
                             // The remains of a deleted entity are removed little by little.
                             && Orphans.stands(view, type, entity)) {

@@ -146,17 +146,17 @@ final class FleetResource extends EntityResource<Fleet> {
         if (rollout.operation() == null || rollout.operation().isBlank()) {
             throw ApiErrors.required("operation");
         }
-        if (rollout.done().size() + rollout.underWay().size() > Fleets.MOST_ROUTERS) {
+        if (rollout.done().size() + rollout.underWay().size() > Fleets.MAX_ROUTERS) {
             throw ApiErrors.couldNotValidate(
                     "done",
-                    "at most " + Fleets.MOST_ROUTERS + " routers",
+                    "at most " + Fleets.MAX_ROUTERS + " routers",
                     rollout.done().size());
         }
         int hosts = rollout.underWay().values().stream()
                 .mapToInt(router -> router == null ? 0 : router.hosts().size())
                 .sum();
-        if (hosts > Fleets.MOST_AWAITED_HOSTS) {
-            throw ApiErrors.couldNotValidate("underWay", "at most " + Fleets.MOST_AWAITED_HOSTS + " hosts", hosts);
+        if (hosts > Fleets.MAX_AWAITED_HOSTS) {
+            throw ApiErrors.couldNotValidate("underWay", "at most " + Fleets.MAX_AWAITED_HOSTS + " hosts", hosts);
         }
         Instant longest = request.now().plus(HELD);
         Instant asked = rollout.heldUntil();

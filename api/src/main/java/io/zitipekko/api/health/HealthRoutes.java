@@ -29,7 +29,7 @@ public final class HealthRoutes {
 
     private static final int UNAVAILABLE = 503;
     /** A controller that lacks the leader's changes for this long needs attention. */
-    private static final Duration BEHIND_AT_MOST = Duration.ofSeconds(10);
+    private static final Duration MAX_LAG = Duration.ofSeconds(10);
 
     private final Model model;
     private final ControllerCluster cluster;
@@ -118,7 +118,7 @@ public final class HealthRoutes {
                             + " directory, start it, and add it again");
         }
 
-        if (self.get().behind().compareTo(BEHIND_AT_MOST) >= 0) {
+        if (self.get().behind().compareTo(MAX_LAG) >= 0) {
             return Optional.of(
                     "it has lagged behind the leader for " + self.get().behind().toSeconds() + " s");
         }

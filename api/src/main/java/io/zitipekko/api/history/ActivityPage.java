@@ -25,7 +25,7 @@ import java.util.concurrent.CompletionStage;
 /** A page of the dashboard's activity. It has the history's parameters, but its limit counts actions. */
 public final class ActivityPage {
     private static final int RECORDS_FOR_A_ROW = 10;
-    private static final int MOST_RECORDS = 500;
+    private static final int MAX_RECORDS = 500;
     /** Records of release 0.4.0 name no action. Those of one commit have one author, and are at most this far apart. */
     private static final long COMMIT_MICROS = 50_000;
 
@@ -39,7 +39,7 @@ public final class ActivityPage {
 
     public static CompletionStage<ApiResponse> answer(RequestContext request, ApiContext api, ClusterHistory history) {
         HistoryQuery query = HistoryParameters.query(request, api.model().view());
-        int records = Math.min(MOST_RECORDS, query.limit() * RECORDS_FOR_A_ROW);
+        int records = Math.min(MAX_RECORDS, query.limit() * RECORDS_FOR_A_ROW);
         return history.forAdministrator(
                         HistoryQueryBuilder.builder(query).limit(records).build())
                 .thenApplyAsync(

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads a query of the history from the parameters of a request. */
 final class HistoryParameters {
     private static final int DEFAULT_LIMIT = 100;
-    private static final int LARGEST_LIMIT = 500;
-    private static final int LONGEST = 4096;
+    private static final int MAX_LIMIT = 500;
+    private static final int MAX_LENGTH = 4096;
     private static final String BY_ID = "id:";
 
     private final RequestContext request;
@@ -55,9 +55,7 @@ final class HistoryParameters {
                 .since(given.time("since"))
                 .until(given.time("until"))
                 .before(given.number("cursor", 0, Long.MAX_VALUE).orElse(null))
-                .limit(given.number("limit", 1, LARGEST_LIMIT)
-                        .map(Long::intValue)
-                        .orElse(DEFAULT_LIMIT))
+                .limit(given.number("limit", 1, MAX_LIMIT).map(Long::intValue).orElse(DEFAULT_LIMIT))
                 .build();
     }
 
@@ -145,8 +143,9 @@ final class HistoryParameters {
     /** An empty value is refused: a script with an unset variable must not get everybody's records. */
     private Optional<String> text(String parameter) {
         List<String> values = request.parameters(parameter);
-        if (values.size() > 1 || values.stream().anyMatch(text -> text.isEmpty() || text.length() > LONGEST)) {
-            throw ApiErrors.couldNotValidate(parameter, "expected one value of 1 to " + LONGEST + " characters", null);
+        if (values.size() > 1 || values.stream().anyMatch(text -> text.isEmpty() || text.length() > MAX_LENGTH)) {
+            throw ApiErrors.couldNotValidate(
+                    parameter, "expected one value of 1 to " + MAX_LENGTH + " characters", null);
         }
         return values.stream().findAny();
     }

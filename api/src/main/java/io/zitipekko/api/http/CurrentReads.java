@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 /** Holds a request until this controller has all committed changes, or refuses it, so that its client asks another one. Thread-safe. */
 record CurrentReads(Model model, ControllerCluster cluster, Timers timers, QuorumRounds sharedRounds) {
     /** Outlasts an election. */
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(6);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(6);
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -53,7 +53,7 @@ record CurrentReads(Model model, ControllerCluster cluster, Timers timers, Quoru
     }
 
     private CompletionStage<Void> await(Supplier<CompletionStage<Boolean>> quorum) {
-        return await(quorum, System.nanoTime() + LONGEST_WAIT.toNanos());
+        return await(quorum, System.nanoTime() + MAX_WAIT.toNanos());
     }
 
     private CompletionStage<Void> await(Supplier<CompletionStage<Boolean>> quorum, long deadline) {

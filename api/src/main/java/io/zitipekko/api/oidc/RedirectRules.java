@@ -18,7 +18,7 @@ public record RedirectRules(List<String> afterLogin, List<String> afterLogout) {
 
     private static final String ANY_PORT = ":*";
     private static final Pattern PORT = Pattern.compile(":[0-9]{1,5}");
-    private static final int LONGEST = 2048;
+    private static final int MAX_LENGTH = 2048;
 
     public RedirectRules {
         afterLogin = List.copyOf(afterLogin);
@@ -51,7 +51,7 @@ public record RedirectRules(List<String> afterLogin, List<String> afterLogout) {
     }
 
     private static boolean admits(List<String> allowed, String uri) {
-        return uri.length() <= LONGEST && allowed.stream().anyMatch(rule -> admits(rule, uri));
+        return uri.length() <= MAX_LENGTH && allowed.stream().anyMatch(rule -> admits(rule, uri));
     }
 
     private static boolean admits(String rule, String uri) {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A person's SSH keys, and how they log in to the machines of their SSH services. */
 record OwnSsh(SshKeyChanges changes) {
-    private static final int MOST_FINGERPRINTS = 10;
+    private static final int MAX_FINGERPRINTS = 10;
 
     /**
      * @param allowed whether the owner of any host allows the user
@@ -98,7 +98,7 @@ record OwnSsh(SshKeyChanges changes) {
         return new MachineRow(
                 command(ssh, Stream.of(machine.address())),
                 command(ssh, machine.names().stream().filter(name -> !name.equals(machine.address()))),
-                Names.of(machine.keys().stream().map(SshPublicKey::fingerprint), MOST_FINGERPRINTS));
+                Names.of(machine.keys().stream().map(SshPublicKey::fingerprint), MAX_FINGERPRINTS));
     }
 
     /** People paste it into a shell, and a service can have any name. */

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class SearchTime implements AutoCloseable {
     /** A quarter of the threads of {@code ziti.api.dispatcher}. */
-    static final int MOST_SLOW = 4;
+    static final int MAX_SLOW = 4;
 
-    private static final Semaphore SLOW = new Semaphore(MOST_SLOW);
+    private static final Semaphore SLOW = new Semaphore(MAX_SLOW);
     private static final Duration QUICK = Duration.ofMillis(500);
 
     private final Duration time;

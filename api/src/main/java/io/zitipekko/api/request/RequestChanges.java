@@ -47,9 +47,11 @@ public final class RequestChanges {
         AccessRequestBody.Create body = call.body(AccessRequestBody.Create.class);
         Optional<Long> asked = body.durationSeconds();
         long seconds = asked.orElse(1L);
-        if (seconds < 1 || seconds > Grants.LONGEST.toSeconds()) {
+        if (seconds < 1 || seconds > Grants.MAX_DURATION.toSeconds()) {
             throw ApiError.of(
-                    REFUSED, 400, "duration '" + seconds + "s': expected 1s to " + DayDuration.text(Grants.LONGEST));
+                    REFUSED,
+                    400,
+                    "duration '" + seconds + "s': expected 1s to " + DayDuration.text(Grants.MAX_DURATION));
         }
         AccessRequestId id = newId();
         return change(

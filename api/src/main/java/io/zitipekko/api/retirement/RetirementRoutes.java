@@ -35,11 +35,11 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 /** Retires keys, and tells clients what is retired. OpenZiti has no such routes. */
 public final class RetirementRoutes {
     /** The most dependents that an answer names. It counts all. */
-    private static final int MOST_LISTED = 10_000;
+    private static final int MAX_LISTED = 10_000;
     /** A large network has many certificates to read. */
     private static final Duration EXTRA_TIME = Duration.ofMinutes(2);
 
-    private static final int LONGEST_CERTIFICATE = 16 << 10;
+    private static final int MAX_CERTIFICATE_LENGTH = 16 << 10;
 
     private final ApiContext api;
     private final ControllerSettings settings;
@@ -120,9 +120,9 @@ public final class RetirementRoutes {
     }
 
     static X509Certificate certificate(String pem) {
-        if (pem.length() > LONGEST_CERTIFICATE) {
+        if (pem.length() > MAX_CERTIFICATE_LENGTH) {
             throw ApiErrors.couldNotValidate(
-                    "certificate", "expected at most " + LONGEST_CERTIFICATE + " characters", null);
+                    "certificate", "expected at most " + MAX_CERTIFICATE_LENGTH + " characters", null);
         }
         try {
             return Pem.certificates(pem).getFirst();
@@ -142,7 +142,7 @@ public final class RetirementRoutes {
                 obstacle.orElse(null),
                 dependents.size(),
                 dependents.stream()
-                        .limit(MOST_LISTED)
+                        .limit(MAX_LISTED)
                         .map(each -> new Retirement.Dependent(
                                 each.kind().name().toLowerCase(Locale.ROOT),
                                 each.name(),

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 final class ProviderLoad {
     static final int PER_SECOND = 500;
     static final int BURST = 5000;
-    static final int MOST_WAITING = 100;
+    static final int MAX_WAITING = 100;
 
     /** The requests of a lane run one at a time. A change of a user is in none, so a deactivation never waits here. */
     enum Lane {
@@ -44,8 +44,8 @@ final class ProviderLoad {
 
     /** @throws ApiError 429 */
     synchronized <T> CompletionStage<T> inTurn(Lane lane, Supplier<CompletionStage<T>> work) {
-        if (waiting >= MOST_WAITING) {
-            throw tooMany(MOST_WAITING + " requests are already waiting");
+        if (waiting >= MAX_WAITING) {
+            throw tooMany(MAX_WAITING + " requests are already waiting");
         }
         waiting++;
         CompletionStage<T> result = last.getOrDefault(lane, CompletableFuture.completedFuture(null))

@@ -44,9 +44,9 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 /** No answer has any part of a webhook's URL, and only the answer to POST has its secret. OpenZiti has no such operations. */
 public final class WebhookRoutes {
     /** Each has two threads and a queue at every controller. */
-    private static final int MOST = 8;
+    private static final int MAX_COUNT = 8;
 
-    private static final int LONGEST_URL = 2048;
+    private static final int MAX_URL_LENGTH = 2048;
     private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(2);
 
     private final ApiContext api;
@@ -110,9 +110,11 @@ public final class WebhookRoutes {
                     if (outputs.stream().anyMatch(each -> each.settings().name().equals(webhook.name()))) {
                         throw ApiErrors.couldNotValidate("name", "another webhook has this name", webhook.name());
                     }
-                    if (api.model().view().count(Webhooks.TYPE) >= MOST) {
+                    if (api.model().view().count(Webhooks.TYPE) >= MAX_COUNT) {
                         throw ApiErrors.couldNotValidate(
-                                "name", MOST + " webhooks are stored, which is the limit: remove one", webhook.name());
+                                "name",
+                                MAX_COUNT + " webhooks are stored, which is the limit: remove one",
+                                webhook.name());
                     }
                 });
         if (body.dryRun().orElse(false)) {
@@ -183,7 +185,7 @@ public final class WebhookRoutes {
 
     /** A refusal does not quote the URL. */
     private static String url(String text) {
-        HttpUrl url = text.length() > LONGEST_URL ? null : HttpUrl.parse(text);
+        HttpUrl url = text.length() > MAX_URL_LENGTH ? null : HttpUrl.parse(text);
         if (url == null || !url.isHttps() || !(url.username() + url.password()).isEmpty()) {
             throw ApiErrors.couldNotValidate("url", "expected an https URL without a user name", null);
         }

@@ -95,7 +95,7 @@ final class DashboardDataTest {
         Overview map = Overview.of(snapshot, "");
 
         assertThat(map.routers())
-                .hasSize(Overview.MOST_ROUTERS)
+                .hasSize(Overview.MAX_ROUTERS)
                 .anyMatch(router -> router.name().equals("r99"));
         assertThat(map.links()).extracting(Link::id).containsExactly("r198-r199", "r150-r160");
         assertThat(map.counts()).extracting("routers", "links", "linksUp").containsExactly(700, 4950, 4949L);

@@ -276,7 +276,7 @@ final class DownloadRoutesTest {
             readers.add(slots.open(address(i), file).orElseThrow().runWith(Sink.queue(), kit.system()));
             readers.get(i).pull().toCompletableFuture().join();
         }
-        now = now.plus(DownloadSlots.LONGEST).minusSeconds(1);
+        now = now.plus(DownloadSlots.MAX_DURATION).minusSeconds(1);
         assertThat(slots.open(address(99), file)).isEmpty();
         now = now.plusSeconds(1);
         assertThat(slots.open(address(99), file)).isPresent();

@@ -29,7 +29,7 @@ class ProviderLoadTest {
         CompletableFuture<Integer> first = new CompletableFuture<>();
         AtomicInteger ran = new AtomicInteger();
         load.inTurn(Lane.SCANS, () -> first);
-        for (int i = 1; i < ProviderLoad.MOST_WAITING; i++) {
+        for (int i = 1; i < ProviderLoad.MAX_WAITING; i++) {
             load.inTurn(Lane.SCANS, () -> CompletableFuture.completedFuture(ran.incrementAndGet()));
         }
         assertThatThrownBy(() -> load.inTurn(Lane.SCANS, () -> first)).hasMessageContaining("already waiting");
@@ -37,7 +37,7 @@ class ProviderLoadTest {
 
         first.completeExceptionally(new IllegalStateException("refused"));
 
-        assertThat(ran).hasValue(ProviderLoad.MOST_WAITING - 1);
+        assertThat(ran).hasValue(ProviderLoad.MAX_WAITING - 1);
         assertThat(load.inTurn(Lane.SCANS, () -> CompletableFuture.completedFuture(1)))
                 .isCompleted();
     }

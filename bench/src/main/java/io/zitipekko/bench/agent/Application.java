@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * used.
  */
 final class Application {
-    private static final long PATIENCE_SECONDS = 120;
+    private static final long TIMEOUT_SECONDS = 120;
     private static final int AT_ONCE = 16;
 
     private @Nullable ActorSystem<Void> system;
@@ -62,7 +62,7 @@ final class Application {
     }
 
     static <T> T await(CompletionStage<T> work) throws Exception {
-        return work.toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        return work.toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Starts {@code count} tasks, {@value #AT_ONCE} at a time, and waits for all. */

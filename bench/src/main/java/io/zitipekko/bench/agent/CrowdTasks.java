@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
 /** Runs a crowd of {@link Device devices}, which have numbers from 0 on. */
 final class CrowdTasks {
     private static final int AT_ONCE = 8;
-    private static final Duration LONGEST_JOIN = Duration.ofMinutes(1);
+    private static final Duration JOIN_TIMEOUT = Duration.ofMinutes(1);
     private static final long POLL_MILLIS = 10;
-    private static final Duration LONGEST_ECHO = Duration.ofSeconds(10);
+    private static final Duration ECHO_TIMEOUT = Duration.ofSeconds(10);
     /** The host, too, must return. */
-    private static final Duration LONGEST_RETURN = Duration.ofMinutes(1);
+    private static final Duration RETURN_TIMEOUT = Duration.ofMinutes(1);
 
     private static final Duration QUICK_ECHO = Duration.ofMillis(500);
 
@@ -74,11 +74,11 @@ final class CrowdTasks {
     }
 
     private static Device online(Device device, int services, int number) throws Exception {
-        long until = System.nanoTime() + LONGEST_JOIN.toNanos();
+        long until = System.nanoTime() + JOIN_TIMEOUT.toNanos();
         while (!device.isOnline(services)) {
             if (System.nanoTime() > until) {
                 throw new TimeoutException(
-                        "client " + number + " is not online " + LONGEST_JOIN.toSeconds() + " s after its login");
+                        "client " + number + " is not online " + JOIN_TIMEOUT.toSeconds() + " s after its login");
             }
             Thread.sleep(POLL_MILLIS);
         }
@@ -101,7 +101,7 @@ final class CrowdTasks {
         for (int i = 0; i < arguments.path("connections").asInt(); i++) {
             OpenConnection connection = new OpenConnection(
                     system(), device(i).ziti(), arguments.path("service").asText());
-            if (!connection.echoes(LONGEST_ECHO)) {
+            if (!connection.echoes(ECHO_TIMEOUT)) {
                 throw new IllegalStateException("the connection of client " + i + " has no echo");
             }
             connections.put(i, connection);
@@ -112,7 +112,7 @@ final class CrowdTasks {
     private void echo(JsonNode arguments, ObjectNode answer) throws InterruptedException {
         int broken = 0;
         for (OpenConnection connection : connections.values()) {
-            broken += connection.echoes(broken == 0 ? LONGEST_RETURN : QUICK_ECHO) ? 0 : 1;
+            broken += connection.echoes(broken == 0 ? RETURN_TIMEOUT : QUICK_ECHO) ? 0 : 1;
         }
         answer.put("broken", broken);
     }
@@ -136,9 +136,9 @@ final class CrowdTasks {
         int client = arguments.path("client").asInt();
         OpenConnection connection = Objects.requireNonNull(connections.remove(client));
         try {
-            answer.put("at", connection.closedAt().get(LONGEST_ECHO.toSeconds(), TimeUnit.SECONDS));
+            answer.put("at", connection.closedAt().get(ECHO_TIMEOUT.toSeconds(), TimeUnit.SECONDS));
         } catch (TimeoutException e) {
-            throw new IllegalStateException("the connection is still open after " + LONGEST_ECHO.toSeconds() + " s", e);
+            throw new IllegalStateException("the connection is still open after " + ECHO_TIMEOUT.toSeconds() + " s", e);
         } finally {
             device(client).leave();
             devices.remove(client);

@@ -29,7 +29,7 @@ import java.util.concurrent.CompletionStage;
 /** Simulates the routers of a fleet. */
 final class FleetTasks {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final int LARGEST_ANSWER = 1 << 20;
+    private static final int MAX_ANSWER_SIZE = 1 << 20;
 
     private final Application application;
     private final List<SimulatedRouter> routers = new ArrayList<>();
@@ -53,7 +53,7 @@ final class FleetTasks {
         JWTClaimsSet claims = SignedJWT.parse(arguments.path("jwt").asText()).getJWTClaimsSet();
         TrustAnchors anchors =
                 TrustAnchors.of(Pem.certificates(arguments.path("ca").asText()));
-        HttpsCalls http = new HttpsCalls(SslContexts.anonymousClient(anchors), TIMEOUT, LARGEST_ANSWER);
+        HttpsCalls http = new HttpsCalls(SslContexts.anonymousClient(anchors), TIMEOUT, MAX_ANSWER_SIZE);
         URI enrolling =
                 URI.create(claims.getIssuer() + "/edge/client/v1/enroll?method=erott&token=" + claims.getJWTID());
         TransportAddress controller =

@@ -16,7 +16,7 @@ import org.apache.pekko.util.ByteString;
 
 /** An idle connection to a host that echoes. Not thread-safe. */
 final class OpenConnection {
-    private static final int MOST_UNSENT = 1_024;
+    private static final int MAX_UNSENT = 1_024;
 
     private final Semaphore echoed = new Semaphore(0);
     private final BoundedSourceQueue<ByteString> sent;
@@ -24,7 +24,7 @@ final class OpenConnection {
     private int unanswered;
 
     OpenConnection(ActorSystem<?> system, ZitiContext ziti, String service) {
-        var run = Source.<ByteString>queue(MOST_UNSENT)
+        var run = Source.<ByteString>queue(MAX_UNSENT)
                 .via(ziti.outgoingConnection(service, DialOptions.DEFAULTS.withAppData(CircuitTask.ECHO.appData())))
                 .toMat(Sink.foreach(bytes -> echoed.release(bytes.size())), Keep.both())
                 .run(system);

@@ -22,7 +22,7 @@ import org.apache.pekko.pattern.Patterns;
 /** Logs in and dials again and again while controllers fail. Each attempt that fails is repeated once. */
 final class VisitTasks {
     private static final Duration PAUSE = Duration.ofMillis(200);
-    private static final long LONGEST_SECONDS = 100;
+    private static final long MAX_SECONDS = 100;
 
     private final Application application;
     private volatile boolean stopped;
@@ -61,10 +61,10 @@ final class VisitTasks {
     private void visited(JsonNode arguments, ObjectNode answer) throws Exception {
         stopped = true;
         try {
-            running.get(LONGEST_SECONDS, TimeUnit.SECONDS);
+            running.get(MAX_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             throw new IllegalStateException(
-                    step + " has not finished after " + LONGEST_SECONDS + " s (" + done + " logins and dials did)", e);
+                    step + " has not finished after " + MAX_SECONDS + " s (" + done + " logins and dials did)", e);
         }
         answer.put("done", done)
                 .put("repeated", repeated)

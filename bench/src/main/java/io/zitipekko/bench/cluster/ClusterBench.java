@@ -61,7 +61,7 @@ public final class ClusterBench implements Bench {
 
     private static final int WRITERS = 32;
     private static final int KILLS = 20;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration FIRST_ADOPTION = Duration.ofSeconds(20);
     private static final Duration LAST_ADOPTION = Duration.ofSeconds(3);
     private static final long POLL_NANOS = 20_000_000;
@@ -195,7 +195,7 @@ public final class ClusterBench implements Bench {
                                         .put("service", ClusterNetwork.SERVICE));
                 long killed = System.nanoTime();
                 network.controller(leader).kill();
-                writers.awaitFurther(others(leader), Writers.FRESH, PATIENCE);
+                writers.awaitFurther(others(leader), Writers.FRESH, TIMEOUT);
                 double seconds = (System.nanoTime() - killed) / 1e9;
                 JsonNode visited = network.client().call("visited", Agent.arguments());
                 setting.progress()
@@ -206,7 +206,7 @@ public final class ClusterBench implements Bench {
                 rounds.add("cluster.refused", "of all", visited.path("refused").asInt());
                 network.start(leader);
                 writers.pause();
-                ClusterNetwork.await("all controllers are in sync", PATIENCE, network::equal);
+                ClusterNetwork.await("all controllers are in sync", TIMEOUT, network::equal);
                 writers.goOn();
             }
         }
@@ -244,7 +244,7 @@ public final class ClusterBench implements Bench {
                 LockSupport.parkNanos(POLL_NANOS);
             }
             network.start(i);
-            ClusterNetwork.await("all controllers are in sync", PATIENCE, network::equal);
+            ClusterNetwork.await("all controllers are in sync", TIMEOUT, network::equal);
             JsonNode held = network.client().call("held", Agent.arguments());
             if (held.path("lost").asInt() > 0) {
                 throw new BenchException("circuits closed when their controller died: " + held);
@@ -291,7 +291,7 @@ public final class ClusterBench implements Bench {
         }
         long started = System.nanoTime();
         network.start(follower);
-        ClusterNetwork.await("the controller has caught up", PATIENCE, network::equal);
+        ClusterNetwork.await("the controller has caught up", TIMEOUT, network::equal);
         return Figure.of("cluster.behind", "s", (System.nanoTime() - started) / 1e9);
     }
 }

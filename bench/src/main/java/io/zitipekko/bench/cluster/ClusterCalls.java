@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class ClusterCalls {
     static final ObjectMapper JSON = new ObjectMapper();
     static final String MANAGEMENT = "/edge/management/v1/";
-    private static final int LARGEST_ANSWER = 64 << 20;
+    private static final int MAX_ANSWER_SIZE = 64 << 20;
 
     private final ClusterNetwork network;
     private final HttpsCalls https;
@@ -33,7 +33,7 @@ final class ClusterCalls {
                 SslContexts.anonymousClient(TrustAnchors.of(
                         Pem.certificates(Files.readString(network.home().authorities())))),
                 timeout,
-                LARGEST_ANSWER);
+                MAX_ANSWER_SIZE);
         this.token = body(call(0, "POST", MANAGEMENT + "authenticate?method=password", login(network), ""))
                 .path("data")
                 .path("token")

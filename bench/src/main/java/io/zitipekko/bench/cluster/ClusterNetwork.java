@@ -45,7 +45,7 @@ public final class ClusterNetwork implements AutoCloseable {
 
     private static final int ROUTERS = 2;
     private static final int PORTS = 3 * CONTROLLERS + ROUTERS;
-    private static final Duration LONGEST_CALL = Duration.ofMinutes(2);
+    private static final Duration CALL_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration SHORT_CALL = Duration.ofSeconds(2);
     private static final long POLL_NANOS = 50_000_000;
     private static final Duration START = Duration.ofMinutes(2);
@@ -245,7 +245,7 @@ public final class ClusterNetwork implements AutoCloseable {
     }
 
     private JsonNode call(int controller, MemberCall call) {
-        return AgentSocket.call(agent(controller), call, LONGEST_CALL);
+        return AgentSocket.call(agent(controller), call, CALL_TIMEOUT);
     }
 
     private AgentFolder agent(int i) {

@@ -14,8 +14,8 @@ import java.util.Random;
  * @param millis how long it lasts at least
  */
 record Fault(Kind kind, Victim victim, boolean behind, int millis) {
-    private static final int SHORTEST = 200;
-    private static final int LONGEST = 6_000;
+    private static final int MIN_LENGTH = 200;
+    private static final int MAX_LENGTH = 6_000;
 
     enum Kind {
         /** SIGKILL, and a new start. */
@@ -45,7 +45,7 @@ record Fault(Kind kind, Victim victim, boolean behind, int millis) {
             for (Kind kind : Kind.values()) {
                 for (Victim victim : Victim.values()) {
                     for (boolean behind : new boolean[] {false, true}) {
-                        deck.add(new Fault(kind, victim, behind, SHORTEST + random.nextInt(LONGEST - SHORTEST)));
+                        deck.add(new Fault(kind, victim, behind, MIN_LENGTH + random.nextInt(MAX_LENGTH - MIN_LENGTH)));
                     }
                 }
             }

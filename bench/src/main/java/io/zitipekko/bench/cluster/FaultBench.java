@@ -15,7 +15,7 @@ import java.util.List;
  * new network, and the folder of the old one stays.
  */
 public final class FaultBench implements Bench {
-    private static final int MOST_FAILURES = 5;
+    private static final int MAX_FAILURES = 5;
 
     @Override
     public String name() {
@@ -41,7 +41,7 @@ public final class FaultBench implements Bench {
         int failures = 0;
         int next = 0;
         String first = "";
-        while (next < faults.size() && failures < MOST_FAILURES) {
+        while (next < faults.size() && failures < MAX_FAILURES) {
             try (ClusterNetwork network = new ClusterNetwork(
                             setting.launcher(),
                             setting.folder().resolve("faults-" + next),

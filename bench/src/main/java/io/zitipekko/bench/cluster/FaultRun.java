@@ -25,7 +25,7 @@ final class FaultRun {
     private static final int SOME = 20;
     private static final long DELAY_MILLIS = 300;
     private static final Duration EQUAL = Duration.ofSeconds(30);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     /** On a busy machine, three processes that start at once need minutes. */
     private static final Duration START = Duration.ofMinutes(4);
 
@@ -66,7 +66,7 @@ final class FaultRun {
             int[] others = IntStream.range(0, ClusterNetwork.CONTROLLERS)
                     .filter(i -> !victims.contains(i))
                     .toArray();
-            writers.awaitFurther(others, Writers.FRESH, PATIENCE);
+            writers.awaitFurther(others, Writers.FRESH, TIMEOUT);
             writable = (System.nanoTime() - began) / 1e9;
             if (fault.behind()) {
                 dropLog(Arrays.stream(others).boxed().toList());
@@ -116,12 +116,12 @@ final class FaultRun {
      */
     private void dropLog(List<Integer> controllers) {
         for (int i : controllers) {
-            ClusterNetwork.await("controller " + (i + 1) + " is the leader", PATIENCE, () -> {
+            ClusterNetwork.await("controller " + (i + 1) + " is the leader", TIMEOUT, () -> {
                 network.lead(i);
                 return true;
             });
             long enough = writers.acknowledged() + SNAPSHOT_AFTER + SOME;
-            ClusterNetwork.await("enough changes for a snapshot", PATIENCE, () -> writers.acknowledged() >= enough);
+            ClusterNetwork.await("enough changes for a snapshot", TIMEOUT, () -> writers.acknowledged() >= enough);
         }
     }
 
@@ -130,7 +130,7 @@ final class FaultRun {
         try {
             ClusterNetwork.await("all controllers are in sync", START, network::equal);
             double seconds = (System.nanoTime() - ended) / 1e9;
-            ClusterNetwork.await("every change has a response", PATIENCE, writers::idle);
+            ClusterNetwork.await("every change has a response", TIMEOUT, writers::idle);
             ClusterNetwork.await("all controllers are still in sync", EQUAL, network::equal);
             List<String> wrong;
             List<Long> before;

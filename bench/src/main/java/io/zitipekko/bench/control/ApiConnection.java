@@ -32,7 +32,7 @@ public final class ApiConnection implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 30_000;
 
     /** A controller closes connections that are idle for five seconds. */
-    private static final Duration MOST_IDLE = Duration.ofSeconds(2);
+    private static final Duration MAX_IDLE = Duration.ofSeconds(2);
 
     private final SSLContext tls;
     private final int port;
@@ -70,7 +70,7 @@ public final class ApiConnection implements AutoCloseable {
 
     /** Opens an idle connection again before a request. Repeating a failed request instead could execute it twice. */
     private void reopenWhenIdle() throws IOException {
-        if (System.nanoTime() - lastUsed > MOST_IDLE.toNanos()) {
+        if (System.nanoTime() - lastUsed > MAX_IDLE.toNanos()) {
             socket.close();
             socket = open(tls, port);
             in = buffered(socket);

@@ -14,7 +14,7 @@ import java.util.List;
 
 /** A host binds new services, 16 at a time. Each bind creates a terminator. The CPU time includes all processes. */
 public final class BindBench implements Bench {
-    private static final int MOST = 400;
+    private static final int MAX_COUNT = 400;
 
     @Override
     public String name() {
@@ -35,7 +35,7 @@ public final class BindBench implements Bench {
     public void run(Setting setting) throws Exception {
         ControlPlane control = new ControlPlane(setting);
         BenchNetwork network = setting.network();
-        int each = Math.min(MOST, setting.sizes().writes());
+        int each = Math.min(MAX_COUNT, setting.sizes().writes());
         setting.warmUp("bind.rate", "/s", () -> {
             JsonNode bound = network.host(create(control, each));
             network.unhost();

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 public final class GrantsBench implements Bench {
     private static final String GRANTED = "granted";
     private static final Duration SPARE = Duration.ofSeconds(10);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @Override
     public String name() {
@@ -110,7 +110,7 @@ public final class GrantsBench implements Bench {
     private static void measure(Setting setting, ControlPlane control, long end) {
         Agent client = setting.network().client();
         CpuMeter cpu = CpuMeter.start(setting.network().processes());
-        JsonNode closed = client.call("held-ended", Agent.arguments().put("millis", PATIENCE.toMillis()));
+        JsonNode closed = client.call("held-ended", Agent.arguments().put("millis", TIMEOUT.toMillis()));
         setting.report()
                 .add(Figure.of(
                                 "grants.closed.first",
@@ -121,8 +121,8 @@ public final class GrantsBench implements Bench {
                 .add(Figure.of("grants.closed.all", "ms", (closed.path("last").asLong() - end) / 1e6));
         // Only now, because the questions would slow the closing.
         while (control.count("grants") > 0) {
-            if (System.nanoTime() - end > PATIENCE.toNanos()) {
-                throw new BenchException("grants were still stored " + PATIENCE.toSeconds() + " s after their end");
+            if (System.nanoTime() - end > TIMEOUT.toNanos()) {
+                throw new BenchException("grants were still stored " + TIMEOUT.toSeconds() + " s after their end");
             }
             LockSupport.parkNanos(Duration.ofMillis(250).toNanos());
         }

@@ -22,9 +22,9 @@ public final class MemoryBench implements Bench {
     private static final double KIB = 1024;
     private static final double NOISE_KIB = 16;
     // Fewer objects would be lost in the ups and downs of a heap, also in a quick run.
-    private static final int FEWEST_CIRCUITS = 300;
-    private static final int FEWEST_CONNECTIONS = 200;
-    private static final int FEWEST_IDENTITIES = 1_000;
+    private static final int MIN_CIRCUITS = 300;
+    private static final int MIN_CONNECTIONS = 200;
+    private static final int MIN_IDENTITIES = 1_000;
 
     @Override
     public String name() {
@@ -83,7 +83,7 @@ public final class MemoryBench implements Bench {
     }
 
     private static void circuits(Setting setting, BenchNetwork network) {
-        int circuits = Math.max(FEWEST_CIRCUITS, setting.sizes().circuits());
+        int circuits = Math.max(MIN_CIRCUITS, setting.sizes().circuits());
         setting.progress().say("memory: %d idle circuits", circuits);
         // The first circuits load classes and fill pools.
         hold(network, 16);
@@ -112,7 +112,7 @@ public final class MemoryBench implements Bench {
 
     /** Each connection has its own SDK context: a session, a TLS connection and a circuit. */
     private static void connections(Setting setting, BenchNetwork network) {
-        int connections = Math.max(FEWEST_CONNECTIONS, setting.sizes().circuits() / 5);
+        int connections = Math.max(MIN_CONNECTIONS, setting.sizes().circuits() / 5);
         setting.progress().say("memory: %d SDK connections", connections);
         join(network, 4);
         network.client().call("leave", Agent.arguments());
@@ -135,7 +135,7 @@ public final class MemoryBench implements Bench {
     }
 
     private static void identities(Setting setting, BenchNetwork network) throws Exception {
-        int identities = Math.max(FEWEST_IDENTITIES, setting.sizes().writes() * 2);
+        int identities = Math.max(MIN_IDENTITIES, setting.sizes().writes() * 2);
         setting.progress().say("memory: %d identities", identities);
         ControlPlane control = new ControlPlane(setting);
         List<String> names = new ArrayList<>();

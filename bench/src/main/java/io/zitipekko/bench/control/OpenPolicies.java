@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 final class OpenPolicies implements AutoCloseable {
     private static final int IDENTITIES_PER_POLICY = 10;
-    private static final int MOST_MEMBERSHIPS = 10_000_000;
+    private static final int MAX_MEMBERSHIPS = 10_000_000;
 
     private final ControlPlane control;
     private final Queue<String> ids = new ConcurrentLinkedQueue<>();
@@ -26,7 +26,7 @@ final class OpenPolicies implements AutoCloseable {
         control.fill("identities", setting.sizes().identities(), ControlPlane::identity);
         control.fill("services", setting.sizes().services(), ControlPlane::service);
         int identities = setting.sizes().identities();
-        int count = Math.min(MOST_MEMBERSHIPS / identities, identities / IDENTITIES_PER_POLICY);
+        int count = Math.min(MAX_MEMBERSHIPS / identities, identities / IDENTITIES_PER_POLICY);
         setting.progress().say("creating %d policies that are open to all of them", count);
         OpenPolicies policies = new OpenPolicies(control);
         try (Load load = new Load(4, control::admin)) {

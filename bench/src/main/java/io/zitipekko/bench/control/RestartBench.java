@@ -22,7 +22,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class RestartBench implements Bench {
     private static final long POLL_NANOS = 10_000_000;
-    private static final long PATIENCE_NANOS = 120_000_000_000L;
+    private static final long TIMEOUT_NANOS = 120_000_000_000L;
     private static final int MANY = 10;
     private static final double FASTEST_START_SECONDS = 0.2;
 
@@ -104,7 +104,7 @@ public final class RestartBench implements Bench {
     }
 
     private static long awaitAnswer(ControlPlane control) {
-        long until = System.nanoTime() + PATIENCE_NANOS;
+        long until = System.nanoTime() + TIMEOUT_NANOS;
         while (true) {
             try (ApiConnection connection = control.anonymous()) {
                 connection.get(ApiConnection.CLIENT + "version");

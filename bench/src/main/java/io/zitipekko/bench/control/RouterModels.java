@@ -7,7 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Waits until routers have the controller's data model. Before that they cannot decide about access. */
 final class RouterModels {
     private static final long POLL_NANOS = 20_000_000;
-    private static final long PATIENCE_NANOS = 180_000_000_000L;
+    private static final long TIMEOUT_NANOS = 180_000_000_000L;
     private static final String QUESTION =
             "{\"appRegex\":\".*\",\"requestedValues\":[\"data-model-index\",\"router-data-model-index\"]}";
 
@@ -15,7 +15,7 @@ final class RouterModels {
 
     /** Waits until {@code routers} routers have the controller's latest index. Returns the monotonic time. */
     static long await(ControlPlane control, int routers) {
-        long until = System.nanoTime() + PATIENCE_NANOS;
+        long until = System.nanoTime() + TIMEOUT_NANOS;
         try (ApiConnection admin = control.admin()) {
             while (true) {
                 int there = upToDate(admin.answer("POST", ApiConnection.FABRIC + "inspections", QUESTION));

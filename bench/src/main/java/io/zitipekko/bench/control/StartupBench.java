@@ -13,7 +13,7 @@ import java.util.List;
  */
 public final class StartupBench implements Bench {
     private static final int PORTS = 3;
-    private static final int MOST_ROUNDS = 5;
+    private static final int MAX_ROUNDS = 5;
 
     @Override
     public String name() {
@@ -33,7 +33,7 @@ public final class StartupBench implements Bench {
     @Override
     public void run(Setting setting) {
         List<Double> seconds = new ArrayList<>();
-        for (int i = 0; i < Math.min(MOST_ROUNDS, setting.sizes().rounds()); i++) {
+        for (int i = 0; i < Math.min(MAX_ROUNDS, setting.sizes().rounds()); i++) {
             setting.progress().say("startup: round %d", i + 1);
             long began = System.nanoTime();
             try (RunningProcess quickstart = setting.launcher()

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 /** The options of {@code bench crowd}. */
 public final class CrowdOptions {
     /** Each revocation takes one client away. */
-    private static final int FEWEST_CLIENTS = 20;
+    private static final int MIN_CLIENTS = 20;
 
     @Option(names = "--clients", description = "Clients of 'crowd' (default: 2000).")
     @Nullable
@@ -44,17 +44,17 @@ public final class CrowdOptions {
     Path clientsOf;
 
     int clients(Sizes sizes) {
-        int wanted = clients != null ? clients : sizes.quick() ? FEWEST_CLIENTS : 2_000;
-        if (wanted < FEWEST_CLIENTS) {
-            throw new IllegalArgumentException("--clients " + wanted + " (expected: at least " + FEWEST_CLIENTS + ")");
+        int wanted = clients != null ? clients : sizes.quick() ? MIN_CLIENTS : 2_000;
+        if (wanted < MIN_CLIENTS) {
+            throw new IllegalArgumentException("--clients " + wanted + " (expected: at least " + MIN_CLIENTS + ")");
         }
         return wanted;
     }
 
     int routers(Sizes sizes) {
         int wanted = routers != null ? routers : sizes.quick() ? 2 : 50;
-        if (wanted < 1 || wanted > Routers.MOST) {
-            throw new IllegalArgumentException("--routers " + wanted + " (expected: 1 to " + Routers.MOST + ")");
+        if (wanted < 1 || wanted > Routers.MAX_COUNT) {
+            throw new IllegalArgumentException("--routers " + wanted + " (expected: 1 to " + Routers.MAX_COUNT + ")");
         }
         return wanted;
     }

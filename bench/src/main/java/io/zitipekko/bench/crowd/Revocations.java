@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** Disables clients that have an open connection. Times the API's response and the connection's end, both from the request. */
 final class Revocations {
-    private static final Duration LONGEST_ECHO = Duration.ofSeconds(1);
+    private static final Duration ECHO_TIMEOUT = Duration.ofSeconds(1);
 
     private final Company company;
     private final Agent clients;
@@ -41,7 +41,7 @@ final class Revocations {
 
     /** Does nothing if the chosen client's connection does not work yet. A failure loses only these figures. */
     void takeOne() {
-        JsonNode victim = clients.call("crowd-victim", Agent.arguments().put("millis", LONGEST_ECHO.toMillis()))
+        JsonNode victim = clients.call("crowd-victim", Agent.arguments().put("millis", ECHO_TIMEOUT.toMillis()))
                 .path("client");
         if (victim.isMissingNode()) {
             return;

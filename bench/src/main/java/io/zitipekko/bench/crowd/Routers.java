@@ -16,7 +16,7 @@ import java.util.Locale;
 
 /** Real edge routers in one process, which return to the restarted server of a {@link Company}. Each dials a link to it. */
 final class Routers {
-    static final int MOST = 400;
+    static final int MAX_COUNT = 400;
 
     private static final int FIRST_PORT = 10_000;
     private static final Duration POLL = Duration.ofMillis(250);
@@ -83,8 +83,9 @@ final class Routers {
 
     private static int synchronizedRouters(Company company) {
         int done = 0;
-        for (JsonNode router :
-                company.management().list("edge-routers", "limit " + (MOST + 1)).path("data")) {
+        for (JsonNode router : company.management()
+                .list("edge-routers", "limit " + (MAX_COUNT + 1))
+                .path("data")) {
             done += router.path("isOnline").asBoolean()
                             && router.path("syncStatus").asText().equals("SYNC_DONE")
                     ? 1

@@ -29,7 +29,7 @@ public final class FleetBench implements Bench {
     private static final int ROUTERS = 400;
     private static final int FEW_ROUTERS = 30;
     private static final long POLL_NANOS = 500_000_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     @Override
     public String name() {
@@ -94,9 +94,9 @@ public final class FleetBench implements Bench {
         long started = System.nanoTime();
         change.run();
         while (!exact(network.setup().management(), path, expected)) {
-            if (System.nanoTime() - started > PATIENCE.toNanos()) {
+            if (System.nanoTime() - started > TIMEOUT.toNanos()) {
                 throw new BenchException(
-                        name + ": the controller does not show the true links after " + GoDuration.text(PATIENCE));
+                        name + ": the controller does not show the true links after " + GoDuration.text(TIMEOUT));
             }
             LockSupport.parkNanos(POLL_NANOS);
         }

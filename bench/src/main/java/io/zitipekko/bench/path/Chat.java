@@ -13,7 +13,7 @@ import java.util.concurrent.TimeoutException;
 
 /** Asks and awaits an answer five times a second, from its creation on, and keeps the times. */
 final class Chat {
-    static final Duration PATIENCE = Duration.ofSeconds(150);
+    static final Duration TIMEOUT = Duration.ofSeconds(150);
     private static final long PAUSE_MILLIS = 200;
 
     interface Exchange {
@@ -55,14 +55,14 @@ final class Chat {
     double[] finish(long from) throws InterruptedException {
         over = true;
         try {
-            return waits.get(PATIENCE.toSeconds(), TimeUnit.SECONDS).stream()
+            return waits.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).stream()
                     .filter(wait -> wait.answered() > from)
                     .mapToDouble(wait -> (wait.answered() - Math.max(from, wait.asked())) / 1e9)
                     .toArray();
         } catch (ExecutionException e) {
             throw new BenchException(name + " was lost: " + e.getCause(), e);
         } catch (TimeoutException e) {
-            throw new BenchException(name + " has not answered for " + PATIENCE.toSeconds() + " s", e);
+            throw new BenchException(name + " has not answered for " + TIMEOUT.toSeconds() + " s", e);
         }
     }
 

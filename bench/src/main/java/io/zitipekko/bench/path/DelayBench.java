@@ -20,7 +20,7 @@ import java.util.List;
  * second router and the host at the far end. Starts itself again in {@link Namespaces}.
  */
 public final class DelayBench implements Bench {
-    private static final int MOST_ROUNDS = 3;
+    private static final int MAX_ROUNDS = 3;
     private static final int LOSSY_PART = 32;
 
     /** @param loss loss in percent */
@@ -103,7 +103,7 @@ public final class DelayBench implements Bench {
                 : setting.sizes().bytes() / LOSSY_PART;
         Rounds rounds = new Rounds();
         String name = condition.name();
-        for (int i = -1; i < Math.min(MOST_ROUNDS, setting.sizes().rounds()); i++) {
+        for (int i = -1; i < Math.min(MAX_ROUNDS, setting.sizes().rounds()); i++) {
             double plain = client.call("floor-bulk", tcp.deepCopy().put("bytes", bytes))
                     .path("seconds")
                     .asDouble();

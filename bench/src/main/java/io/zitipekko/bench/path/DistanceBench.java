@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** What a new connection between two {@code up} costs when their {@code server} is far away, in round trips to it. */
 public final class DistanceBench implements Bench {
     private static final Duration ROUND_TRIP = Duration.ofMillis(200);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     /** A laptop intercepts a service before it has reached its router. */
     private static final Duration SETTLING = Duration.ofSeconds(15);
     /** Longer than an end uses a controller's answer about its peer. */
@@ -118,10 +118,10 @@ public final class DistanceBench implements Bench {
 
     /** Drops what arrives by the cable, and tells neither end. */
     private static double millisOfBreak(Machine neighbor) {
-        try (Socket socket = neighbor.connect(SERVICE, PATIENCE)) {
+        try (Socket socket = neighbor.connect(SERVICE, TIMEOUT)) {
             long began = System.nanoTime();
             while (nanosOfEcho(socket) >= ROUND_TRIP.toNanos()) {
-                if (System.nanoTime() - began > PATIENCE.toNanos()) {
+                if (System.nanoTime() - began > TIMEOUT.toNanos()) {
                     throw new BenchException("the neighbor has no direct path that could break");
                 }
             }
@@ -163,7 +163,7 @@ public final class DistanceBench implements Bench {
 
     /** Opens a connection for so many echoes. */
     private static void exchange(Machine laptop, int echoes) {
-        try (Socket socket = laptop.connect(SERVICE, PATIENCE)) {
+        try (Socket socket = laptop.connect(SERVICE, TIMEOUT)) {
             for (int i = 0; i < echoes; i++) {
                 Target.echo(socket);
             }

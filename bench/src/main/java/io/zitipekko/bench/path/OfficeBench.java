@@ -27,10 +27,10 @@ public final class OfficeBench implements Bench {
     private static final String SERVICE = "10.213.2.1";
     private static final int ECHO_BYTES = 64;
     private static final int MANY_STREAMS = 8;
-    private static final int MOST_CONNECTIONS = 2000;
+    private static final int MAX_CONNECTIONS = 2000;
     private static final Duration FIRST_SECONDS = Duration.ofSeconds(4);
     private static final Duration ECHO_TIME = Duration.ofSeconds(1);
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Override
     public String name() {
@@ -132,7 +132,7 @@ public final class OfficeBench implements Bench {
     }
 
     private static void reach(Way way) throws InterruptedException {
-        for (long until = System.nanoTime() + PATIENCE.toNanos(); ; TimeUnit.MILLISECONDS.sleep(200)) {
+        for (long until = System.nanoTime() + TIMEOUT.toNanos(); ; TimeUnit.MILLISECONDS.sleep(200)) {
             way.processes().forEach(RunningProcess::requireAlive);
             try (Socket socket = connect(way)) {
                 exchange(socket, Duration.ZERO);
@@ -204,10 +204,10 @@ public final class OfficeBench implements Bench {
             DoubleStream.Builder times = DoubleStream.builder();
             long until = System.nanoTime() + time.toNanos();
             // Closed connections keep their ports for a minute.
-            for (int left = MOST_CONNECTIONS; left > 0 && System.nanoTime() < until; left--) {
+            for (int left = MAX_CONNECTIONS; left > 0 && System.nanoTime() < until; left--) {
                 long began = System.nanoTime();
                 try (Socket socket = new Socket(way.address(), Office.ECHO_PORT)) {
-                    socket.setSoTimeout((int) PATIENCE.toMillis());
+                    socket.setSoTimeout((int) TIMEOUT.toMillis());
                     exchange(socket, Duration.ZERO);
                 }
                 times.add((System.nanoTime() - began) / 1e6);
@@ -222,7 +222,7 @@ public final class OfficeBench implements Bench {
 
     private static Socket connect(Way way) throws IOException {
         Socket socket = Machine.openOn(way.from(), () -> new Socket(way.address(), Office.ECHO_PORT));
-        socket.setSoTimeout((int) PATIENCE.toMillis());
+        socket.setSoTimeout((int) TIMEOUT.toMillis());
         return socket;
     }
 

@@ -33,7 +33,7 @@ public final class PathsBench implements Bench {
     public static final String PARTS = "roam, routers, lines, server, direct";
     private static final String RESTART = "paths.server.resumed";
     private static final int SLOWEST_ECHO_MILLIS = 1000;
-    private static final int MOST_ROUNDS = 3;
+    private static final int MAX_ROUNDS = 3;
     private static final int CROWD_PER_CIRCUIT = 5;
     private static final int AT_ONCE = 50;
 
@@ -62,7 +62,7 @@ public final class PathsBench implements Bench {
     private static int rounds(Setting setting) {
         return setting.sizes().quick()
                 ? 1
-                : Math.min(MOST_ROUNDS, setting.sizes().rounds());
+                : Math.min(MAX_ROUNDS, setting.sizes().rounds());
     }
 
     @Override
@@ -207,7 +207,7 @@ public final class PathsBench implements Bench {
             while (crowd.size() < count) {
                 int from = crowd.size();
                 while (crowd.size() < Math.min(count, from + AT_ONCE)) {
-                    crowd.add(laptop.connect(overlay, Chat.PATIENCE));
+                    crowd.add(laptop.connect(overlay, Chat.TIMEOUT));
                 }
                 each(crowd.subList(from, crowd.size()), Target::ask);
                 each(crowd.subList(from, crowd.size()), Target::awaitEcho);

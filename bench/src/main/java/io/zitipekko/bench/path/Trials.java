@@ -99,12 +99,12 @@ final class Trials implements AutoCloseable {
     }
 
     private Socket open(InetSocketAddress address) throws IOException {
-        Socket socket = laptop.connect(address, Chat.PATIENCE);
+        Socket socket = laptop.connect(address, Chat.TIMEOUT);
         Target.echo(socket);
         long enough = Machine.forwardedPackets() + DIRECT_PACKETS;
         long began = System.nanoTime();
         while (direct && address.equals(overlay) && Machine.forwardedPackets() < enough) {
-            if (System.nanoTime() - began > Chat.PATIENCE.toNanos()) {
+            if (System.nanoTime() - began > Chat.TIMEOUT.toNanos()) {
                 socket.close();
                 throw new IOException("the connection has found no direct path");
             }

@@ -12,7 +12,7 @@ public final class CpuMeter {
     /** Processes count as idle when together they use less CPU time than this in 100 ms. */
     private static final double QUIET_MILLIS = 20;
 
-    private static final Duration LONGEST_REST = Duration.ofSeconds(10);
+    private static final Duration MAX_REST = Duration.ofSeconds(10);
 
     private final List<RunningProcess> processes;
     private final Map<String, Double> began = new TreeMap<>();
@@ -32,7 +32,7 @@ public final class CpuMeter {
 
     /** Waits until the processes have finished earlier work. Takes at most ten seconds. */
     public static void awaitIdle(List<RunningProcess> processes) {
-        long until = System.nanoTime() + LONGEST_REST.toNanos();
+        long until = System.nanoTime() + MAX_REST.toNanos();
         double spent;
         do {
             CpuMeter cpu = start(processes);

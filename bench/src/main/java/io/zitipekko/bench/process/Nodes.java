@@ -37,7 +37,7 @@ public sealed class Nodes implements AutoCloseable permits BenchNetwork, PeerNet
 
     static final String LOCALHOST = "localhost";
 
-    private static final int MOST_ROUTERS = 12;
+    private static final int MAX_ROUTERS = 12;
 
     private final String password = "bench-" + new SecureRandom().nextLong();
     private final Launcher launcher;
@@ -94,8 +94,8 @@ public sealed class Nodes implements AutoCloseable permits BenchNetwork, PeerNet
 
     /** Writes the config files and the missing certificates. */
     static NetworkHome prepared(Path folder, int portBase, String address) {
-        int port = portBase == 0 ? FreePorts.neighbors(MOST_ROUTERS + 1) : portBase;
-        NetworkHome home = new NetworkHome(folder, port, MOST_ROUTERS, port, 1, address);
+        int port = portBase == 0 ? FreePorts.neighbors(MAX_ROUTERS + 1) : portBase;
+        NetworkHome home = new NetworkHome(folder, port, MAX_ROUTERS, port, 1, address);
         home.prepare();
         return home;
     }
@@ -192,7 +192,7 @@ public sealed class Nodes implements AutoCloseable permits BenchNetwork, PeerNet
         while (routers.size() > ROUTERS) {
             routers.remove(routers.size() - 1).close();
         }
-        for (int i = ROUTERS; i < MOST_ROUTERS; i++) {
+        for (int i = ROUTERS; i < MAX_ROUTERS; i++) {
             setup.management()
                     .list("edge-routers", named(i))
                     .path("data")
@@ -245,7 +245,7 @@ public sealed class Nodes implements AutoCloseable permits BenchNetwork, PeerNet
             nodes().forEach(RunningProcess::requireAlive);
             Set<String> online = new HashSet<>();
             for (JsonNode router : setup.management()
-                    .list("edge-routers", "limit " + MOST_ROUTERS)
+                    .list("edge-routers", "limit " + MAX_ROUTERS)
                     .path("data")) {
                 if (router.path("isOnline").asBoolean()) {
                     online.add(router.path("id").asText());

@@ -16,7 +16,7 @@ public final class RunningProcess implements AutoCloseable {
     // USER_HZ: the unit of CPU times in /proc, the same on every Linux.
     private static final double TICKS_PER_MILLI = 0.1;
     private static final int STOP_SECONDS = 12;
-    private static final int LONGEST_RUN_SECONDS = 180;
+    private static final int MAX_RUN_SECONDS = 180;
 
     private final String role;
     private final Process process;
@@ -188,7 +188,7 @@ public final class RunningProcess implements AutoCloseable {
     /** Waits until the process ends by itself. */
     public int awaitCode() {
         try {
-            if (!process.waitFor(LONGEST_RUN_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(MAX_RUN_SECONDS, TimeUnit.SECONDS)) {
                 throw new BenchException(role + " did not exit: " + lastWords());
             }
             return process.exitValue();

@@ -19,7 +19,7 @@ import java.util.concurrent.locks.LockSupport;
  * thread-safe.
  */
 final class ExpiringCertificates {
-    private static final Duration LEAST = Duration.ofSeconds(8);
+    private static final Duration MIN_NOTICE = Duration.ofSeconds(8);
     private static final Duration FOR_EACH_OWNER = Duration.ofMillis(400);
     private static final Duration APART = Duration.ofSeconds(1);
 
@@ -31,7 +31,7 @@ final class ExpiringCertificates {
     /** @param owners highest number of certificates in use at the same time */
     ExpiringCertificates(LocalNetwork network, int owners) {
         this.network = network;
-        this.first = LEAST.plus(FOR_EACH_OWNER.multipliedBy(owners));
+        this.first = MIN_NOTICE.plus(FOR_EACH_OWNER.multipliedBy(owners));
         this.authority = network.home().authority();
     }
 

@@ -17,10 +17,10 @@ import java.util.List;
  * Measures the time from the API's answer until the application sees the end of its connection, for every kind of
  * revocation. Many circuits of another identity are open meanwhile, and the model has many identities and services. For
  * rights that expire, the time starts at their expiry. A kind fails when its circuit is still open after
- * {@value #PATIENCE_MILLIS} ms, or when a circuit of the other identity was closed.
+ * {@value #TIMEOUT_MILLIS} ms, or when a circuit of the other identity was closed.
  */
 public final class RevocationBench implements Bench {
-    static final long PATIENCE_MILLIS = 10_000;
+    static final long TIMEOUT_MILLIS = 10_000;
     private static final String PREFIX = "revocation.";
 
     /** @throws IllegalArgumentException when a kind is unknown */

@@ -133,7 +133,7 @@ final class ThirdRouter {
 
     /** The router is online a moment before it has the data model, by which it is enabled. */
     private static void dialAgain(Victims visitors) {
-        long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RevocationBench.PATIENCE_MILLIS);
+        long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RevocationBench.TIMEOUT_MILLIS);
         while (true) {
             try {
                 visitors.dialAgain(VISITORS_CIRCUITS);

@@ -51,10 +51,10 @@ final class Victims {
         for (int i = 0; i < all.size(); i++) {
             long ending = all.get(i).ending().run(sessions.get(i));
             JsonNode ended = network.client()
-                    .call("ended", Agent.arguments().put("index", i).put("millis", RevocationBench.PATIENCE_MILLIS));
+                    .call("ended", Agent.arguments().put("index", i).put("millis", RevocationBench.TIMEOUT_MILLIS));
             if (ended.path("at").isNull()) {
                 throw new BenchException("circuit " + (i + 1) + " of " + all.size() + " was still open after "
-                        + RevocationBench.PATIENCE_MILLIS + " ms");
+                        + RevocationBench.TIMEOUT_MILLIS + " ms");
             }
             double took = (ended.path("at").asLong() - ending) / 1e6;
             if (took < 0 && byItself) {

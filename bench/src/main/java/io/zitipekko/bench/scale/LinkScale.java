@@ -34,7 +34,7 @@ final class LinkScale {
     private static final String SERVICE = "bench-link-";
     private static final String LINKED = "linked";
     private static final int[] LINKS = {1, 2, 4};
-    private static final int MOST = LINKS[LINKS.length - 1];
+    private static final int MAX_COUNT = LINKS[LINKS.length - 1];
 
     /** @param collection collection of the API from which to delete it */
     private record Made(String collection, String id) {}
@@ -54,10 +54,12 @@ final class LinkScale {
     }
 
     void run() {
-        setting.progress().say("%s%d routers behind as many links", PREFIX, MOST);
-        network.growTo(1 + MOST);
-        List<String> services =
-                Stream.iterate(1, i -> i + 1).limit(MOST).map(i -> SERVICE + i).toList();
+        setting.progress().say("%s%d routers behind as many links", PREFIX, MAX_COUNT);
+        network.growTo(1 + MAX_COUNT);
+        List<String> services = Stream.iterate(1, i -> i + 1)
+                .limit(MAX_COUNT)
+                .map(i -> SERVICE + i)
+                .toList();
         make(services);
         network.host(services);
         Curve rate = new Curve("Bulk over several links of a router", "links", "MB/s");
@@ -86,7 +88,7 @@ final class LinkScale {
         String client = "#" + NetworkHome.routerAttribute(0);
         policy("service-policies", LINKED + "-dial", "Dial", List.of("#clients"), List.of("#" + LINKED));
         policy("service-policies", LINKED + "-bind", "Bind", List.of("#hosts"), List.of("#" + LINKED));
-        for (int i = 1; i <= MOST; i++) {
+        for (int i = 1; i <= MAX_COUNT; i++) {
             String service = services.get(i - 1);
             String router = "#" + NetworkHome.routerAttribute(i);
             setup.createService(service, true, LINKED);

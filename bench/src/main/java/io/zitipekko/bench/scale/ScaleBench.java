@@ -20,7 +20,7 @@ import java.util.List;
 public final class ScaleBench implements Bench {
     private static final int ROUND_TIMES = 3;
     private static final int WARMING = 8;
-    private static final int MOST_DIALERS = 64;
+    private static final int MAX_DIALERS = 64;
     private static final int IDLE_FACTOR = 10;
 
     @Override
@@ -43,7 +43,7 @@ public final class ScaleBench implements Bench {
     }
 
     private static int dialers(Setting setting) {
-        return Math.min(MOST_DIALERS, setting.sizes().circuits());
+        return Math.min(MAX_DIALERS, setting.sizes().circuits());
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 /** One UDP flow to an echo server. A datagram may be lost, but not changed or repeated. Thread-safe. */
 final class Flow {
     private static final int PAUSE_MILLIS = 500;
-    private static final int LARGEST = 1_200;
+    private static final int MAX_SIZE = 1_200;
 
     private final long id;
     private final Route route;
@@ -31,7 +31,7 @@ final class Flow {
 
     static void echo(DatagramSocket socket) throws IOException {
         while (true) {
-            DatagramPacket packet = new DatagramPacket(new byte[2 * LARGEST], 2 * LARGEST);
+            DatagramPacket packet = new DatagramPacket(new byte[2 * MAX_SIZE], 2 * MAX_SIZE);
             socket.receive(packet);
             socket.send(packet);
         }
@@ -41,7 +41,7 @@ final class Flow {
     void run(DatagramSocket socket, InetSocketAddress to) throws IOException {
         socket.setSoTimeout(PAUSE_MILLIS);
         while (true) {
-            DatagramPacket packet = new DatagramPacket(new byte[2 * LARGEST], 2 * LARGEST);
+            DatagramPacket packet = new DatagramPacket(new byte[2 * MAX_SIZE], 2 * MAX_SIZE);
             try {
                 socket.receive(packet);
                 check(Arrays.copyOf(packet.getData(), packet.getLength()));
@@ -66,9 +66,9 @@ final class Flow {
 
     private byte[] datagram(int number) {
         ByteBuffer bytes =
-                ByteBuffer.allocate(Integer.BYTES + 1 + number * 37 % LARGEST).putInt(number);
+                ByteBuffer.allocate(Integer.BYTES + 1 + number * 37 % MAX_SIZE).putInt(number);
         while (bytes.hasRemaining()) {
-            bytes.put(Conversation.expected(2 * id, (long) number * LARGEST + bytes.position()));
+            bytes.put(Conversation.expected(2 * id, (long) number * MAX_SIZE + bytes.position()));
         }
         return bytes.array();
     }

@@ -15,7 +15,7 @@ import java.util.function.ToLongFunction;
  * grown if all of the last quarter exceeds all of the second by more than its allowance. Not thread-safe.
  */
 final class Growth {
-    static final int FEWEST_SAMPLES = 4;
+    static final int MIN_SAMPLES = 4;
 
     enum Resource {
         HEAP("KiB of live heap", 8 << 10, process -> HeapMeter.liveBytes(process) >> 10),
@@ -54,7 +54,7 @@ final class Growth {
     List<String> report(Judge judge) {
         List<String> lines = new ArrayList<>();
         samples.forEach((role, resources) -> resources.forEach((resource, values) -> {
-            int quarter = values.size() / FEWEST_SAMPLES;
+            int quarter = values.size() / MIN_SAMPLES;
             lines.add(role + ", " + resource.unit + ": " + values + (quarter == 0 ? ", too few to judge" : ""));
             if (quarter > 0) {
                 long early = Collections.max(values.subList(quarter, 2 * quarter));

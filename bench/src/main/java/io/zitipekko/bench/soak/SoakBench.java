@@ -22,12 +22,12 @@ import java.util.concurrent.TimeUnit;
  * on. The run ends early if it does not, or when several events have done harm.
  */
 public final class SoakBench implements Bench {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int REST_SECONDS = 8;
     private static final int SAMPLES = 16;
-    private static final int MOST_HARMFUL = 5;
+    private static final int MAX_HARMFUL = 5;
     /** Far more than searches alone send. */
-    private static final int LEAST_DIRECT_PACKETS = 2000;
+    private static final int MIN_DIRECT_PACKETS = 2000;
 
     @Override
     public String name() {
@@ -52,7 +52,7 @@ public final class SoakBench implements Bench {
         }
         Progress progress = setting.progress();
         Judge judge = new Judge(System::nanoTime);
-        Traffic traffic = new Traffic(judge, setting.seed(), PATIENCE);
+        Traffic traffic = new Traffic(judge, setting.seed(), TIMEOUT);
         Growth growth = new Growth();
         Rounds rounds = new Rounds();
         List<String> harm = new ArrayList<>();
@@ -69,7 +69,7 @@ public final class SoakBench implements Bench {
             long began = judge.now();
             long nextSample = began;
             Iterator<Event> events = Event.sequence(setting.seed()).iterator();
-            for (int number = 1; works && harm.size() < MOST_HARMFUL && judge.now() - began < length; number++) {
+            for (int number = 1; works && harm.size() < MAX_HARMFUL && judge.now() - began < length; number++) {
                 Event event = events.next();
                 stage = "event " + number + " (" + event + ")";
                 progress.say("%tT %s", LocalTime.now(ZoneId.systemDefault()), stage);
@@ -93,7 +93,7 @@ public final class SoakBench implements Bench {
             }
             long direct = Machine.forwardedPackets();
             progress.say("%d packets took direct paths", direct);
-            if (direct < LEAST_DIRECT_PACKETS) {
+            if (direct < MIN_DIRECT_PACKETS) {
                 judge.fault("the traffic", "has hardly used a direct path");
             }
             growth.report(judge).forEach(line -> progress.say("%s", line));

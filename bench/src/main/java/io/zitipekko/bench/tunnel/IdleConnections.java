@@ -15,12 +15,12 @@ final class IdleConnections {
     static final List<String> FIGURES = List.of("tunnel.idle.run", "tunnel.idle.host");
 
     /** Fewer would be lost in the ups and downs of a heap. */
-    private static final int FEWEST = 300;
+    private static final int MIN_COUNT = 300;
 
     private IdleConnections() {}
 
     static void measure(Setting setting, Tunnelers tunnelers) throws IOException {
-        int count = Math.max(FEWEST, 10 * setting.sizes().circuits());
+        int count = Math.max(MIN_COUNT, 10 * setting.sizes().circuits());
         setting.progress().say("tunnel: %d idle connections", count);
         tunnelers.run();
         List<RunningProcess> ends = List.of(tunnelers.intercepting(), tunnelers.host());

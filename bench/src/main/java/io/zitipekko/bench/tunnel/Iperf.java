@@ -23,7 +23,7 @@ public record Iperf(double megabytes, double seconds) {
     /** The server's port. The bench's namespace has no other users. */
     static final int PORT = 5201;
 
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     /** @param time is rounded up to whole seconds */
     static Iperf through(InetSocketAddress tunneler, Duration time) {
@@ -77,7 +77,7 @@ public record Iperf(double megabytes, double seconds) {
         line.addAll(List.of(("iperf3 " + arguments).split(" ")));
         try {
             Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
-            Background.after(Duration.ofSeconds(seconds + PATIENCE_SECONDS)).execute(process::destroyForcibly);
+            Background.after(Duration.ofSeconds(seconds + TIMEOUT_SECONDS)).execute(process::destroyForcibly);
             return process;
         } catch (IOException e) {
             throw new BenchException("iperf3 cannot be run: install it (" + Cause.text(e) + ")", e);

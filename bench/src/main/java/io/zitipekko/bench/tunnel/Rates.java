@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Rates {
     static final String PEER = "peer";
 
-    private static final int MOST_ROUNDS = 3;
+    private static final int MAX_ROUNDS = 3;
 
     private final Setting setting;
     private final DatagramCounter counter;
@@ -100,7 +100,7 @@ final class Rates {
     }
 
     private int rounds() {
-        return Math.min(MOST_ROUNDS, setting.sizes().rounds());
+        return Math.min(MAX_ROUNDS, setting.sizes().rounds());
     }
 
     private void warmUp(String protocol, String unit, ToDoubleFunction<Route> sample) {

@@ -23,9 +23,9 @@ import java.util.concurrent.TimeoutException;
 public record Traffic(Sizes sizes, Servers servers, Route route) {
     private static final int TRIP_BYTES = 64;
     /** With fewer, a router's CPU time would be lost in the kernel's ticks of 10 ms. */
-    private static final long FEWEST_BYTES = 8_000_000;
+    private static final long MIN_BYTES = 8_000_000;
 
-    private static final int PATIENCE_SECONDS = 120;
+    private static final int TIMEOUT_SECONDS = 120;
 
     /** Does each kind of work once. */
     public void round() {
@@ -89,7 +89,7 @@ public record Traffic(Sizes sizes, Servers servers, Route route) {
     }
 
     private long bytes() {
-        return Math.max(FEWEST_BYTES, sizes.bytes() / 4);
+        return Math.max(MIN_BYTES, sizes.bytes() / 4);
     }
 
     /** Sends to the server over one circuit, until it confirms the last byte. Returns MB/s. */
@@ -114,13 +114,13 @@ public record Traffic(Sizes sizes, Servers servers, Route route) {
         try {
             // The task's sockets have no timeout, and a circuit may stall.
             return CompletableFuture.supplyAsync(() -> servers.agent.call(task, arguments), Background.THREADS)
-                    .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                    .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .join();
         } catch (CompletionException e) {
             throw new BenchException(
                     "a transfer through '" + route.name() + "' failed: "
                             + (e.getCause() instanceof TimeoutException
-                                    ? "it did not end in " + PATIENCE_SECONDS + " s"
+                                    ? "it did not end in " + TIMEOUT_SECONDS + " s"
                                     : Explanation.of(Cause.of(e))),
                     e);
         }

@@ -32,7 +32,7 @@ final class Failover implements AutoCloseable {
     static final String FIGURE = "failover";
     static final int CONTROLLERS = 3;
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(100);
 
     private final String password = UUID.randomUUID().toString();
@@ -104,7 +104,7 @@ final class Failover implements AutoCloseable {
         long killed = System.nanoTime();
         controllers.get(leader).kill();
         while (!written.stream().allMatch(CompletableFuture::isDone)) {
-            if (System.nanoTime() - killed > PATIENCE.toNanos()) {
+            if (System.nanoTime() - killed > TIMEOUT.toNanos()) {
                 throw new BenchException("no write has succeeded since the leader's death; see " + launcher.logs());
             }
             // No attempt waits for an earlier one, which may hang at the dead leader.
@@ -169,7 +169,7 @@ final class Failover implements AutoCloseable {
     }
 
     private void await(String what, BooleanSupplier condition) {
-        ClusterNetwork.await(what, PATIENCE, () -> {
+        ClusterNetwork.await(what, TIMEOUT, () -> {
             controllers.forEach(RunningProcess::requireAlive);
             return condition.getAsBoolean();
         });

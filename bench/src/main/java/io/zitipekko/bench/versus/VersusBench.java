@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 public final class VersusBench implements Bench {
     private static final String PREFIX = "versus.";
-    private static final int MOST_RESTARTS = 3;
+    private static final int MAX_RESTARTS = 3;
     /** Both networks together warm up for this multiple of {@code --warmup}. */
     private static final int WARMUPS = 5;
     /** The figures of scale are taken with this multiple of {@code --circuits}. */
@@ -134,7 +134,7 @@ public final class VersusBench implements Bench {
         int circuits = CROWD * setting.sizes().circuits();
         setting.progress().say("versus: %d open circuits", circuits);
         sides.forEach(side -> side.crowdedTurn(circuits));
-        for (int i = 0; i < Math.min(MOST_RESTARTS, setting.sizes().rounds()); i++) {
+        for (int i = 0; i < Math.min(MAX_RESTARTS, setting.sizes().rounds()); i++) {
             setting.progress().say("versus: restart of all nodes, round %d", i + 1);
             sides.forEach(Side::coldTurn);
         }

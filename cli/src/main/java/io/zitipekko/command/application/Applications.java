@@ -34,7 +34,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** Common part of {@code proxy}, {@code host} and {@code tunnel}: a logged-in identity with its actor system. */
 public record Applications(ActorSystem<Void> system, ZitiContext ziti) {
     /** A controller that is down must not delay the exit. */
-    private static final Duration LONGEST_LOGOUT = Duration.ofSeconds(3);
+    private static final Duration LOGOUT_TIMEOUT = Duration.ofSeconds(3);
 
     /** @param proof login options, in addition to the identity's certificate or in place of it */
     static Applications connect(Path identity, CredentialOptions proof, UnaryOperator<ZitiOptions> adjust) {
@@ -82,7 +82,7 @@ public record Applications(ActorSystem<Void> system, ZitiContext ziti) {
         return ziti.close()
                 .thenApply(done -> done)
                 .toCompletableFuture()
-                .completeOnTimeout(Done.done(), LONGEST_LOGOUT.toMillis(), TimeUnit.MILLISECONDS);
+                .completeOnTimeout(Done.done(), LOGOUT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     CompletionStage<Done> stop() {

@@ -30,7 +30,7 @@ public record LoginPrompt(Path folder) {
 
     private static final Logger LOG = LoggerFactory.getLogger(LoginPrompt.class);
     private static final Duration LOOK_EVERY = Duration.ofSeconds(30);
-    private static final Duration SHORTEST_PAUSE = Duration.ofMinutes(10);
+    private static final Duration MIN_PAUSE = Duration.ofMinutes(10);
     private static final Duration PAUSE_AFTER_EXPIRY = Duration.ofHours(1);
 
     /** For the tunneler's own process.  It lasts as long as that. */
@@ -89,7 +89,7 @@ public record LoginPrompt(Path folder) {
     static Instant next(Instant end, Instant now) {
         return now.plus(
                 now.isBefore(end)
-                        ? Collections.max(List.of(Duration.between(now, end).dividedBy(2), SHORTEST_PAUSE))
+                        ? Collections.max(List.of(Duration.between(now, end).dividedBy(2), MIN_PAUSE))
                         : PAUSE_AFTER_EXPIRY);
     }
 }

@@ -25,7 +25,7 @@ record RunKey(String name, Path home) implements Autostart {
             "HKCU\\Software\\Microsoft\\Windows\\CurrentVersion\\Explorer\\StartupApproved\\Run";
     private static final String MACHINES_VARIABLES =
             "HKLM\\SYSTEM\\CurrentControlSet\\Control\\Session Manager\\Environment";
-    private static final int LONGEST_COMMAND = 260;
+    private static final int MAX_COMMAND_LENGTH = 260;
     private static final String MAIN = "io.zitipekko.command.WindowlessMain";
 
     /** A value of ours, as the registry exports it. */
@@ -138,9 +138,9 @@ record RunKey(String name, Path home) implements Autostart {
 
     private void write(List<String> options, List<String> encoded) throws IOException {
         String command = "\"" + java() + "\" \"@" + argumentFile() + "\"";
-        if (command.length() > LONGEST_COMMAND) {
+        if (command.length() > MAX_COMMAND_LENGTH) {
             throw new CommandFailure("Windows starts no command of " + command.length()
-                    + " characters (expected: at most " + LONGEST_COMMAND + "): move the program to a shorter path");
+                    + " characters (expected: at most " + MAX_COMMAND_LENGTH + "): move the program to a shorter path");
         }
         Files.write(
                 argumentFile(),

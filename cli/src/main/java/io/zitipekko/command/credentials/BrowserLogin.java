@@ -49,7 +49,7 @@ record BrowserLogin(URI redirect, Consumer<URI> browser, InputStream pasted) {
     private static final int USUAL_PORT = 20314;
 
     private static final String PATH = "/auth/callback";
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int MAX_PASTED = 16 << 10;
 
     /** Uses the default browser of this machine. */
@@ -129,7 +129,7 @@ record BrowserLogin(URI redirect, Consumer<URI> browser, InputStream pasted) {
         } catch (IOException e) {
             throw provider.noToken(Explanation.of(e));
         } catch (TimeoutException e) {
-            throw new CommandFailure("browser login timed out after " + PATIENCE.toMinutes() + " minutes", e);
+            throw new CommandFailure("browser login timed out after " + TIMEOUT.toMinutes() + " minutes", e);
         } catch (ExecutionException e) {
             throw new IllegalStateException("the wait for an answer never fails", e);
         } catch (InterruptedException e) {
@@ -143,7 +143,7 @@ record BrowserLogin(URI redirect, Consumer<URI> browser, InputStream pasted) {
     /** Never blocks on the input, because that read would take a line from whatever runs next. */
     private URI await(CompletableFuture<URI> back)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         StringBuilder line = new StringBuilder();
         while (true) {
             while (!back.isDone() && pasted.available() > 0) {

@@ -47,7 +47,7 @@ import picocli.CommandLine.Option;
  */
 public final class CredentialOptions {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final int LARGEST_ANSWER = 4 << 20;
+    private static final int MAX_ANSWER_SIZE = 4 << 20;
 
     @Option(
             names = {"-u", "--username"},
@@ -243,7 +243,7 @@ public final class CredentialOptions {
         // Without a public name, the built-in provider has the controller's address, and so its certificate.
         boolean ofController = signer.path("externalAuthUrl").asText().equals(ControllerUrl.base(url) + "/accounts");
         ExternalProvider provider = ofController
-                ? ExternalProvider.of(signer, new ProviderCalls(new HttpsCalls(tls, TIMEOUT, LARGEST_ANSWER)))
+                ? ExternalProvider.of(signer, new ProviderCalls(new HttpsCalls(tls, TIMEOUT, MAX_ANSWER_SIZE)))
                 : provider(signer);
         boolean secret = signer.path("sso").path("hasClientSecret").asBoolean();
         if (!secret && !signer.path("sso").path("asksUserInfo").asBoolean()) {
@@ -252,7 +252,7 @@ public final class CredentialOptions {
         Redemption relay = Redemption.at(
                         URI.create(ZitiIdentityFile.clientApi(ControllerUrl.base(url)) + "/sso/providers/"
                                 + URLEncoder.encode(signer.path("id").asText(), StandardCharsets.UTF_8) + "/token"),
-                        new ProviderCalls(new HttpsCalls(tls, TIMEOUT, LARGEST_ANSWER)))
+                        new ProviderCalls(new HttpsCalls(tls, TIMEOUT, MAX_ANSWER_SIZE)))
                 .retried(
                         Backoff.Policy.doubling(Duration.ofSeconds(1), Duration.ofSeconds(4))
                                 .with(Backoff.Jitter.SPREAD),
@@ -264,7 +264,7 @@ public final class CredentialOptions {
     static ExternalProvider provider(JsonNode signer) {
         return ExternalProvider.of(
                 signer,
-                new ProviderCalls(new HttpsCalls(SystemRoots.tls(SystemRoots.trust()), TIMEOUT, LARGEST_ANSWER)));
+                new ProviderCalls(new HttpsCalls(SystemRoots.tls(SystemRoots.trust()), TIMEOUT, MAX_ANSWER_SIZE)));
     }
 
     static JsonNode chosen(JsonNode signers, String wanted) {

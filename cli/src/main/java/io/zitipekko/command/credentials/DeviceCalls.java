@@ -29,7 +29,7 @@ import javax.net.ssl.SSLContext;
  */
 public record DeviceCalls(List<URI> controllers, SSLContext tls, PublicKey key) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final int LARGEST_ANSWER = 256 << 10;
+    private static final int MAX_ANSWER_SIZE = 256 << 10;
 
     /** A call to the client API of one controller. */
     @FunctionalInterface
@@ -94,7 +94,7 @@ public record DeviceCalls(List<URI> controllers, SSLContext tls, PublicKey key) 
     HttpAnswer send(String method, URI controller, String path, List<Map.Entry<String, String>> headers)
             throws IOException {
         try {
-            return new HttpsCalls(tls, TIMEOUT, LARGEST_ANSWER)
+            return new HttpsCalls(tls, TIMEOUT, MAX_ANSWER_SIZE)
                     .sendAndWait(method, URI.create(controller + path), headers, method.equals("POST") ? "" : null);
         } catch (IOException e) {
             throw new IOException(

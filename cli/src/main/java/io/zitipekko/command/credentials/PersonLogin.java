@@ -62,7 +62,7 @@ public record PersonLogin(
     public static final String PATH = "/sso/login";
 
     private static final Duration USUAL_SKEW = Duration.ofMinutes(5);
-    private static final Duration LONGEST_NOTICE = Duration.ofDays(1);
+    private static final Duration MAX_NOTICE = Duration.ofDays(1);
 
     /**
      * Asks the identity's controllers. Blocks. Empty if it needs no such login, or the network has deleted it.
@@ -200,7 +200,7 @@ public record PersonLogin(
 
     /** How long before the end the user is told. */
     public Duration notice() {
-        return Collections.min(List.of(LONGEST_NOTICE, period.dividedBy(4)));
+        return Collections.min(List.of(MAX_NOTICE, period.dividedBy(4)));
     }
 
     @Override

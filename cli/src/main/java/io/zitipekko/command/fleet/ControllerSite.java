@@ -155,7 +155,7 @@ final class ControllerSite implements FleetSite {
         boolean fewHosts = progress.underWay().values().stream()
                         .mapToInt(before -> before.hosts().size())
                         .sum()
-                <= Fleets.MOST_AWAITED_HOSTS;
+                <= Fleets.MAX_AWAITED_HOSTS;
         Map<String, Fleet.Before> underWay = new LinkedHashMap<>();
         progress.underWay()
                 .forEach((id, before) -> underWay.put(

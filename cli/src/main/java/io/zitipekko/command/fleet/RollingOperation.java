@@ -34,7 +34,7 @@ final class RollingOperation {
     private static final Duration INTERRUPTED_AFTER = Duration.ofSeconds(35);
 
     /** The most services that a message names. */
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_NAMED = 5;
 
     /**
      * The kind of an operation.
@@ -372,12 +372,10 @@ final class RollingOperation {
 
     private static String named(List<String> services) {
         String some = services.stream()
-                .limit(MOST_NAMED)
+                .limit(MAX_NAMED)
                 .map(service -> "'" + PlainText.of(service) + "'")
                 .collect(Collectors.joining(", "));
-        return services.size() <= MOST_NAMED
-                ? some
-                : some + " and " + (services.size() - MOST_NAMED) + " more services";
+        return services.size() <= MAX_NAMED ? some : some + " and " + (services.size() - MAX_NAMED) + " more services";
     }
 
     /** Counts the routers that did not return as done. */

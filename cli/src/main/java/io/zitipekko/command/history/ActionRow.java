@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One row of a table for all records of an action, in constant memory. */
 final class ActionRow {
-    private static final int MOST_SAID = 8;
+    private static final int MAX_SAID = 8;
 
     private final Deque<String> said = new ArrayDeque<>();
     private HistoryRecordBody head;
@@ -36,7 +36,7 @@ final class ActionRow {
         if (summary.isEmpty()) {
             return;
         }
-        if (said.size() < MOST_SAID) {
+        if (said.size() < MAX_SAID) {
             said.addFirst(summary);
         } else {
             unsaid++;

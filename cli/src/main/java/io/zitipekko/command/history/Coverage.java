@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** What the pages of one command lack: controllers that did not reply, gaps, and the time before the oldest record. */
 final class Coverage {
     /** A controller tells no more. */
-    private static final int MOST_GAPS = 100;
+    private static final int MAX_GAPS = 100;
 
     /** A controller's part of a page, and the same as it was sent. */
     private record Part(HistoryCoverage body, JsonNode json) {}
@@ -55,7 +55,7 @@ final class Coverage {
         List<HistoryGap> gaps = controller.gaps();
         Stream.Builder<String> notes = Stream.builder();
         gaps.forEach(gap -> notes.add(gap(gap, where)));
-        if (gaps.size() >= MOST_GAPS) {
+        if (gaps.size() >= MAX_GAPS) {
             notes.add("There may be older gaps: --until shows them.");
         }
         // A removed controller has only its gap.

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 /** Ends a job's identity when its command ends, also by a signal. */
 public final class JoinedJob {
     /** The command logs out first, so that its last data arrives. GitHub kills a cancelled job after 7.5 s. */
-    private static final Duration LONGEST_STOP = Duration.ofSeconds(4);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(4);
 
     private static final Duration CHECK_EVERY = Duration.ofSeconds(30);
 
@@ -100,7 +100,7 @@ public final class JoinedJob {
         }
         left = true;
         try {
-            var _ = stopped.await(LONGEST_STOP.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = stopped.await(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             forget.run();
             JobEnrollment.leave(identity);
         } catch (ZitiException e) {

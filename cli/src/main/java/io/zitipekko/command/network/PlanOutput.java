@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints the report of a plan for people. */
 final class PlanOutput {
-    private static final int LONGEST_VALUE = 200;
+    private static final int MAX_VALUE_LENGTH = 200;
     private static final Map<String, String> SIGNS = Map.of("create", "+", "update", "~", "delete", "-");
 
     private final PlanBody.Effects report;
@@ -154,7 +154,7 @@ final class PlanOutput {
     }
 
     private String cut(String text) {
-        return all || text.length() <= LONGEST_VALUE ? text : text.substring(0, LONGEST_VALUE) + "...";
+        return all || text.length() <= MAX_VALUE_LENGTH ? text : text.substring(0, MAX_VALUE_LENGTH) + "...";
     }
 
     private void printAccess() {

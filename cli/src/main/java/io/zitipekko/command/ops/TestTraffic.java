@@ -27,7 +27,7 @@ final class TestTraffic implements AutoCloseable {
     private static final String REPLY = "you sent me: ";
 
     /** Routers need a moment to learn of new entities. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private static final long PAUSE_NANOS = 250_000_000;
 
@@ -60,7 +60,7 @@ final class TestTraffic implements AutoCloseable {
                 () -> Source.single(ByteString.fromString(LINE + "\n"))
                         .via(ziti.outgoingConnection(service))
                         .via(lines())
-                        .completionTimeout(PATIENCE)
+                        .completionTimeout(TIMEOUT)
                         .runWith(Sink.head(), system));
         if (!reply.equals(REPLY + LINE)) {
             throw new CommandFailure(
@@ -80,7 +80,7 @@ final class TestTraffic implements AutoCloseable {
     }
 
     private <T> T retried(String verb, Supplier<CompletionStage<T>> attempt) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             try {
                 return Foreground.await(attempt.get());

@@ -44,8 +44,8 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"", "Exits with 1 while someone depends on the key and it is not retired."})
 public final class RetireCommand implements Callable<Integer> {
-    private static final int LARGEST_FILE = 1 << 20;
-    private static final int MOST_SHOWN = 50;
+    private static final int MAX_FILE_SIZE = 1 << 20;
+    private static final int MAX_SHOWN = 50;
 
     @Parameters(
             arity = "0..1",
@@ -105,7 +105,7 @@ public final class RetireCommand implements Callable<Integer> {
 
     static X509Certificate certificate(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(LARGEST_FILE);
+            byte[] bytes = in.readNBytes(MAX_FILE_SIZE);
             boolean der = bytes.length > 1 && bytes[0] == 0x30 && bytes[1] < 0;
             return der
                     ? Pem.certificate(bytes)
@@ -130,13 +130,13 @@ public final class RetireCommand implements Callable<Integer> {
         }
         say(retired ? "Retired " + what + ". Locked out:" : "Retiring " + what + " would lock out:");
         Table table = new Table("KIND", "NAME");
-        for (int i = 0; i < Math.min(MOST_SHOWN, report.dependents().size()); i++) {
+        for (int i = 0; i < Math.min(MAX_SHOWN, report.dependents().size()); i++) {
             Retirement.Dependent each = report.dependents().get(i);
             table.add(each.kind(), each.name());
         }
         table.print(Invocation.out());
-        if (count > MOST_SHOWN) {
-            say("and " + (count - MOST_SHOWN) + " more, see -j");
+        if (count > MAX_SHOWN) {
+            say("and " + (count - MAX_SHOWN) + " more, see -j");
         }
         if (retired) {
             say(

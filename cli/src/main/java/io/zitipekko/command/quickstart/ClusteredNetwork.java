@@ -27,9 +27,9 @@ import java.util.stream.IntStream;
  * start all, begin the network at the first controller, add the others. Blocks.
  */
 final class ClusteredNetwork implements AutoCloseable, NetworkNodes {
-    private static final Duration LONGEST_CALL = Duration.ofMinutes(3);
+    private static final Duration CALL_TIMEOUT = Duration.ofMinutes(3);
     /** Many processes start at once. On a busy machine each of them needs a minute. */
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final NetworkHome home;
     private final NodeProcesses processes;
@@ -136,7 +136,7 @@ final class ClusteredNetwork implements AutoCloseable, NetworkNodes {
             try {
                 Optional<AgentFolder> agent = running(i);
                 if (agent.isPresent()) {
-                    return AgentSocket.call(agent.get(), new MemberCall.ListMembers(), LONGEST_CALL);
+                    return AgentSocket.call(agent.get(), new MemberCall.ListMembers(), CALL_TIMEOUT);
                 }
             } catch (NodeException e) {
                 last = e;
@@ -155,7 +155,7 @@ final class ClusteredNetwork implements AutoCloseable, NetworkNodes {
     }
 
     private JsonNode call(int controller, MemberCall call) {
-        return AgentSocket.call(agent(controller), call, LONGEST_CALL);
+        return AgentSocket.call(agent(controller), call, CALL_TIMEOUT);
     }
 
     /** The socket of a controller's process, as soon as it has one. */
@@ -193,7 +193,7 @@ final class ClusteredNetwork implements AutoCloseable, NetworkNodes {
     private void await(String what, BooleanSupplier condition) {
         AtomicReference<String> obstacle = new AtomicReference<>("");
         try {
-            LocalNetwork.awaitUntil(what, PATIENCE, () -> {
+            LocalNetwork.awaitUntil(what, TIMEOUT, () -> {
                 processes.requireAlive();
                 try {
                     obstacle.set("");

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The nodes of a network as processes of their own, with the program and the JVM of this process. Thread-safe. */
 final class NodeProcesses implements AutoCloseable {
-    private static final int PATIENCE_SECONDS = 9;
+    private static final int TIMEOUT_SECONDS = 9;
     /** Options of this JVM that a node needs, too, if no launcher starts it. */
     private static final List<String> INHERITED = List.of("-Djna.", "--enable-native-access", "--sun-misc-unsafe");
 
@@ -147,7 +147,7 @@ final class NodeProcesses implements AutoCloseable {
 
     private static boolean await(Process process) {
         try {
-            return process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            return process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;

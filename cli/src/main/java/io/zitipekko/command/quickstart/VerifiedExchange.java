@@ -32,7 +32,7 @@ public final class VerifiedExchange {
     /** The exchange shows that the routers work. */
     private static final ZitiOptions ROUTED = ZitiOptions.DEFAULTS.withDirectPaths(false);
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int CHUNK = 32 * 1024;
 
     private VerifiedExchange() {}
@@ -131,11 +131,11 @@ public final class VerifiedExchange {
 
     static <T> T await(CompletionStage<T> work) {
         try {
-            return work.toCompletableFuture().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            return work.toCompletableFuture().get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw new NodeException("the exchange failed: " + Explanation.of(e), e);
         } catch (TimeoutException e) {
-            throw new NodeException("the exchange failed: timed out after " + PATIENCE.toSeconds() + " s", e);
+            throw new NodeException("the exchange failed: timed out after " + TIMEOUT.toSeconds() + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new NodeException("interrupted", e);

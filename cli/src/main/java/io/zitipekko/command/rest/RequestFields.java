@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 
 /** The options {@code -f} and {@code -F}. A wrong one throws {@link IllegalArgumentException}, which never names its value. */
 final class RequestFields {
-    private static final int LARGEST_FILE = 16 << 20;
+    private static final int MAX_FILE_SIZE = 16 << 20;
     private static final String LIST = "[]";
     private static final Pattern KEY = Pattern.compile("[^\\[\\]]+(\\[[^\\[\\]]+]){0,20}(\\[])?");
     private static final Pattern LITERAL = Pattern.compile("true|false|null|0|-?[1-9]\\d{0,17}");
@@ -115,11 +115,11 @@ final class RequestFields {
     static String read(String file) {
         try {
             if (!file.equals("-")) {
-                return SavedText.read(Path.of(file), LARGEST_FILE);
+                return SavedText.read(Path.of(file), MAX_FILE_SIZE);
             }
-            byte[] bytes = Invocation.in().readNBytes(LARGEST_FILE + 1);
-            if (bytes.length > LARGEST_FILE) {
-                throw new IOException("it is larger than " + LARGEST_FILE + " bytes");
+            byte[] bytes = Invocation.in().readNBytes(MAX_FILE_SIZE + 1);
+            if (bytes.length > MAX_FILE_SIZE) {
+                throw new IOException("it is larger than " + MAX_FILE_SIZE + " bytes");
             }
             return SavedText.decode(bytes);
         } catch (IOException e) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 record Target(String path, List<String> query) {
 
-    private static final String LARGEST_PAGE = "500";
+    private static final String MAX_PAGE_SIZE = "500";
 
     static Target of(String text) {
         String[] parts = text.split("\\?", 2);
@@ -34,7 +34,7 @@ record Target(String path, List<String> query) {
     }
 
     Target inLargePages() {
-        return query.stream().anyMatch(each -> each.startsWith("limit=")) ? this : with("limit", LARGEST_PAGE);
+        return query.stream().anyMatch(each -> each.startsWith("limit=")) ? this : with("limit", MAX_PAGE_SIZE);
     }
 
     /**

@@ -77,7 +77,7 @@ record KeyFile(Path file) {
     }
 
     SshPublicKey publicKey() throws IOException {
-        return SshPublicKey.tryParse(SavedText.read(publicFile(), SshPublicKey.LONGEST))
+        return SshPublicKey.tryParse(SavedText.read(publicFile(), SshPublicKey.MAX_LENGTH))
                 .orElseThrow(() -> new IOException(publicFile() + " is damaged: delete it, and run 'up' again"));
     }
 }

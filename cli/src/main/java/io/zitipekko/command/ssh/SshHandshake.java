@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** The key exchange of RFC 4253, up to the server's signed reply. It shows what sshd's own check cannot, such as a denial by SELinux. Blocks. */
 final class SshHandshake {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final int LONGEST_PACKET = 35_000;
+    private static final int MAX_PACKET_LENGTH = 35_000;
     private static final int KEXINIT = 20;
     private static final int ECDH_INIT = 30;
     private static final int ECDH_REPLY = 31;
@@ -79,14 +79,14 @@ final class SshHandshake {
         if (method.isPresent()) {
             byte[] name = method.get().getBytes(StandardCharsets.US_ASCII);
             // The server's own lists of all other algorithms suit it.
-            send(ByteBuffer.allocate(LONGEST_PACKET)
+            send(ByteBuffer.allocate(MAX_PACKET_LENGTH)
                     .put((byte) KEXINIT)
                     .put(new byte[COOKIE_BYTES])
                     .putInt(name.length)
                     .put(name)
                     .put(offer));
             byte[] point = HexFormat.of().parseHex(POINTS.getOrDefault(method.get(), ""));
-            send(ByteBuffer.allocate(LONGEST_PACKET)
+            send(ByteBuffer.allocate(MAX_PACKET_LENGTH)
                     .put((byte) ECDH_INIT)
                     .putInt(point.length)
                     .put(point));
@@ -97,7 +97,7 @@ final class SshHandshake {
     private ByteBuffer receive(int type) throws IOException {
         int length = in.readInt();
         int padding = in.readUnsignedByte();
-        if (length > LONGEST_PACKET || length - padding < 2 + COOKIE_BYTES + Integer.BYTES) {
+        if (length > MAX_PACKET_LENGTH || length - padding < 2 + COOKIE_BYTES + Integer.BYTES) {
             throw new IOException("it has sent a packet of " + length + " bytes");
         }
         byte[] packet = new byte[length - 1];

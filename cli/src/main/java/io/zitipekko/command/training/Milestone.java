@@ -24,7 +24,7 @@ enum Milestone {
     VERIFIED;
 
     /** A busy machine needs minutes. */
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     void reach() throws IOException {
         reach("");
@@ -45,7 +45,7 @@ enum Milestone {
     }
 
     static void until(String what, BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new IllegalStateException("timed out waiting for " + what);

@@ -27,7 +27,7 @@ import java.util.function.BooleanSupplier;
 final class TrainingNetwork {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final int ROUTERS = 3;
-    private static final Duration LONGEST_CALL = Duration.ofMinutes(2);
+    private static final Duration CALL_TIMEOUT = Duration.ofMinutes(2);
 
     /** The controller's, the routers', the tunneler's and the commands', in this order. */
     private final List<ProcessHandle> processes;
@@ -60,7 +60,7 @@ final class TrainingNetwork {
         AgentSocket.call(
                 AgentFolder.running(controller).orElseThrow(),
                 new MemberCall.Initialize(Training.USER, password, ControllerInit.DEFAULT_NAME),
-                LONGEST_CALL);
+                CALL_TIMEOUT);
         LocalNetwork network = new LocalNetwork(home);
         await("a login", () -> logsIn(network));
         Milestone.INITIALIZED.reach(password);

@@ -43,10 +43,10 @@ public final class LoginReminder implements SsoLogins {
     private static final Duration RETRY = Duration.ofMinutes(1);
 
     /** How long a user waits for the controller's word. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** The part of it that an open connection gets. The rest is left for a new one. */
-    private static final Duration SHORT_PATIENCE = Duration.ofMillis(500);
+    private static final Duration SHORT_TIMEOUT = Duration.ofMillis(500);
 
     private record Known(FileTime written, Instant askAgain, LoginState state, LogOnce warning) {}
 
@@ -170,7 +170,7 @@ public final class LoginReminder implements SsoLogins {
                         .getWithoutSession(PersonLogin.PATH)
                         .handle((answer, failure) -> failure == null && state.isConfirmedBy(answer))
                         .toCompletableFuture()
-                        .completeOnTimeout(false, SHORT_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                        .completeOnTimeout(false, SHORT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                         .join())
                 .orElse(false);
     }
@@ -197,7 +197,7 @@ public final class LoginReminder implements SsoLogins {
         if (asking.isDone()) {
             asking = CompletableFuture.runAsync(() -> look(true), Background.THREADS);
         }
-        return asking.copy().completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        return asking.copy().completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Blocks. A shorter period also counts for the logins before it, so a remembered end may be wrong. */

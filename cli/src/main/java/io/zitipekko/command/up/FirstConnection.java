@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 record FirstConnection(Supplier<Map<String, String>> problems, Set<String> cutOff, Consumer<Duration> pause) {
     static final String NO_WAIT = "--no-wait";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofMillis(500);
 
     /** Call this before the service is stopped. */
@@ -40,12 +40,12 @@ record FirstConnection(Supplier<Map<String, String>> problems, Set<String> cutOf
      * @param advice whole sentences
      */
     void await(String advice) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         Map<String, String> now = ask(problems);
-        for (long left = PATIENCE.dividedBy(PAUSE); !isDone(now); left--) {
+        for (long left = TIMEOUT.dividedBy(PAUSE); !isDone(now); left--) {
             if (left == 0 || System.nanoTime() - deadline > 0) {
                 throw new CommandFailure("the service is installed, but it has not connected within "
-                        + PATIENCE.toSeconds() + " s (" + reason(now).orElse("it does not respond") + "). It keeps"
+                        + TIMEOUT.toSeconds() + " s (" + reason(now).orElse("it does not respond") + "). It keeps"
                         + " trying. " + advice + " To install it without a connection, add " + NO_WAIT);
             }
             pause.accept(PAUSE);

@@ -18,14 +18,14 @@ record PatientEnrollment(LongSupplier nanoTime, Consumer<Duration> pause, Consum
             System::nanoTime, PatientEnrollment::sleep, line -> Invocation.err().println(line));
 
     /** A crowd needs about a minute to return to a restarted server. */
-    private static final Duration LONGEST = Duration.ofMinutes(3);
+    private static final Duration MAX_DURATION = Duration.ofMinutes(3);
 
     private static final Backoff.Policy PAUSES = Backoff.Policy.doubling(Duration.ofSeconds(1), Duration.ofSeconds(4))
             .with(Backoff.Jitter.SPREAD);
 
     /** Blocks. */
     <T> T run(Supplier<T> enrollment) {
-        long deadline = nanoTime.getAsLong() + LONGEST.toNanos();
+        long deadline = nanoTime.getAsLong() + MAX_DURATION.toNanos();
         Backoff pauses = new Backoff(PAUSES);
         while (true) {
             try {
@@ -35,7 +35,8 @@ record PatientEnrollment(LongSupplier nanoTime, Consumer<Duration> pause, Consum
                     throw e;
                 }
                 if (pauses.failures() == 0) {
-                    notice.accept("the server is overloaded: waiting for up to " + LONGEST.toMinutes() + " minutes");
+                    notice.accept(
+                            "the server is overloaded: waiting for up to " + MAX_DURATION.toMinutes() + " minutes");
                 }
                 pause.accept(pauses.next());
             }

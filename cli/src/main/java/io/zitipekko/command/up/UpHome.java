@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 
 /** The state directory of {@code up}. It holds either identities or one router, and the hashes of the tokens that made them. */
 record UpHome(Path folder) {
-    private static final Duration LONGEST_STOP = Duration.ofSeconds(30);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final Pattern PROCESS = Pattern.compile("(\\d{1,18}) (\\d{1,18})");
     /** The lock is last, so that an interrupted {@code down --forget} can be repeated. */
     private static final List<String> STORED = List.of(
@@ -143,7 +143,7 @@ record UpHome(Path folder) {
                 throw new CommandFailure("process " + process.pid() + " belongs to another user: run this with sudo");
             }
             // The lock ends with the process, even if its parent does not collect it.
-            Polling.until("process " + process.pid() + " has stopped", LONGEST_STOP, () -> locks(file));
+            Polling.until("process " + process.pid() + " has stopped", STOP_TIMEOUT, () -> locks(file));
             return true;
         }
     }

@@ -59,7 +59,7 @@ record UpService(String script, boolean router) {
     /** The Debian package writes it after an upgrade that has not come up. */
     private static final Path FORMER_VERSION = Path.of(TUNNEL.file() + ".d", "former-version.conf");
 
-    private static final Duration LONGEST_LOGIN = Duration.ofMinutes(1);
+    private static final Duration LOGIN_TIMEOUT = Duration.ofMinutes(1);
 
     /** Whether the service has taken this state directory over. */
     static boolean owns(UpHome home) throws IOException {
@@ -195,10 +195,10 @@ record UpService(String script, boolean router) {
 
     /** A tunneler also starts if it reaches no controller, as with a wrong proxy. */
     private static void awaitConnected(long before) throws IOException {
-        long deadline = System.nanoTime() + LONGEST_LOGIN.toNanos();
+        long deadline = System.nanoTime() + LOGIN_TIMEOUT.toNanos();
         while (before > 0 && connected() < before) {
             if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
-                throw TUNNEL.failure("has not connected within " + LONGEST_LOGIN.toSeconds()
+                throw TUNNEL.failure("has not connected within " + LOGIN_TIMEOUT.toSeconds()
                         + " s, although it was connected before");
             }
             LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));

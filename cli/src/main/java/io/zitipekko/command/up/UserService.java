@@ -34,7 +34,7 @@ record UserService(UpHome home) {
 
     static final List<String> KEPT = List.of("--forward", "--port", PortUsers.OPTION);
 
-    private static final Duration LONGEST_START = Duration.ofMinutes(2);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     /** The reason comes before the directions for the proxy, which take about ten. */
     private static final int LOG_LINES = 24;
@@ -136,7 +136,7 @@ record UserService(UpHome home) {
                                 // The tunneler reads these from the file, where 'forward' changes them.
                                 ports.stream().filter(word -> !word.startsWith(KeptForwards.PREFIX)))
                         .toList());
-        long deadline = System.nanoTime() + LONGEST_START.toNanos();
+        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
         while (!responds()) {
             if (System.nanoTime() - deadline > 0) {
                 printEndOfLog();

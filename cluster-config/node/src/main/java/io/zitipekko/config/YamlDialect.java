@@ -13,7 +13,7 @@ import org.yaml.snakeyaml.tokens.Token;
  */
 final class YamlDialect {
     /** Each repair scans the text again. */
-    private static final int MOST_SCANNED_CHARACTERS = 20_000_000;
+    private static final int MAX_SCANNED_CHARACTERS = 20_000_000;
 
     private YamlDialect() {}
 
@@ -23,7 +23,7 @@ final class YamlDialect {
             return yaml;
         }
         StringBuilder text = new StringBuilder(yaml);
-        int repairs = MOST_SCANNED_CHARACTERS / yaml.length();
+        int repairs = MAX_SCANNED_CHARACTERS / yaml.length();
         while (repairs > 0 && repairFirst(text)) {
             repairs--;
         }

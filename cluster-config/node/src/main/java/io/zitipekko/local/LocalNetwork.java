@@ -46,7 +46,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class LocalNetwork implements AutoCloseable, NetworkNodes {
     private static final int MAX_PEM = 16 << 20;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final NetworkHome home;
     private final Clock clock;
@@ -278,7 +278,7 @@ public final class LocalNetwork implements AutoCloseable, NetworkNodes {
 
     /** Waits for a condition that other threads fulfill. @throws NodeException when it takes too long */
     public static void awaitUntil(String what, BooleanSupplier condition) {
-        awaitUntil(what, PATIENCE, condition);
+        awaitUntil(what, TIMEOUT, condition);
     }
 
     public static void awaitUntil(String what, Duration patience, BooleanSupplier condition) {

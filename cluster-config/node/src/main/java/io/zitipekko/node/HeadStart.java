@@ -11,7 +11,7 @@ import java.lang.management.ManagementFactory;
  * finds it done, waits for it, or does it itself. Nothing here changes how a node behaves.
  */
 public final class HeadStart {
-    private static final long LONGEST_WAIT_AT_EXIT_MILLIS = 2000;
+    private static final long MAX_WAIT_AT_EXIT_MILLIS = 2000;
 
     private HeadStart() {}
 
@@ -51,7 +51,7 @@ public final class HeadStart {
 
     private static void await(Thread thread) {
         try {
-            thread.join(LONGEST_WAIT_AT_EXIT_MILLIS);
+            thread.join(MAX_WAIT_AT_EXIT_MILLIS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

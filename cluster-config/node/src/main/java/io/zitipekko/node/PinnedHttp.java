@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PinnedHttp {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
-    private static final int LARGEST_BODY = 4 << 20;
+    private static final int MAX_BODY_SIZE = 4 << 20;
 
     private final Pin pin = new Pin();
     private final HttpsCalls http;
@@ -47,13 +47,13 @@ public final class PinnedHttp {
     public PinnedHttp(String base, Optional<HttpProxy> proxy) {
         this.base = base;
         this.underRoots = false;
-        this.http = new HttpsCalls(SslContexts.anonymousClient(pin), TIMEOUT, LARGEST_BODY, proxy);
+        this.http = new HttpsCalls(SslContexts.anonymousClient(pin), TIMEOUT, MAX_BODY_SIZE, proxy);
     }
 
     private PinnedHttp(String base, SSLContext tls, Optional<HttpProxy> proxy) {
         this.base = base;
         this.underRoots = true;
-        this.http = new HttpsCalls(tls, TIMEOUT, LARGEST_BODY, proxy);
+        this.http = new HttpsCalls(tls, TIMEOUT, MAX_BODY_SIZE, proxy);
     }
 
     /**

@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 /** Lets the main thread of a command wait: for the result of asynchronous work, or for the signal that stops a node. */
 public final class Foreground {
     private static final Logger LOG = LoggerFactory.getLogger(Foreground.class);
-    private static final Duration LONGEST_STOP = Duration.ofSeconds(9);
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(9);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
     private Foreground() {}
 
@@ -39,13 +39,13 @@ public final class Foreground {
     /** Waits up to 30 s for the stop of a node. A disk that hangs can delay it without end. */
     public static boolean hasStopped(CompletionStage<?> stop) {
         try {
-            stop.toCompletableFuture().get(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+            stop.toCompletableFuture().get(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS);
             return true;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
         } catch (TimeoutException _) {
-            LOG.warn("shutdown timed out after {} s", LONGEST_WAIT.toSeconds());
+            LOG.warn("shutdown timed out after {} s", MAX_WAIT.toSeconds());
             return false;
         } catch (ExecutionException e) {
             LOG.warn("unclean shutdown: {}", Explanation.of(e));
@@ -63,12 +63,12 @@ public final class Foreground {
         CountDownLatch over = new CountDownLatch(1);
         Runnable stopping = () -> {
             try {
-                stop.get().toCompletableFuture().get(LONGEST_STOP.toMillis(), TimeUnit.MILLISECONDS);
+                stop.get().toCompletableFuture().get(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             } catch (TimeoutException _) {
                 Invocation.err()
-                        .println("ziti-pekko: shutdown timed out after " + LONGEST_STOP.toSeconds()
+                        .println("ziti-pekko: shutdown timed out after " + STOP_TIMEOUT.toSeconds()
                                 + " s; exiting anyway");
             } catch (Exception e) {
                 Invocation.err().println("ziti-pekko: unclean shutdown: " + Explanation.of(e));

@@ -13,7 +13,7 @@ public final class NetworkText {
     /** Blanks could push the rest to the start of the terminal's next row. */
     private static final Pattern BLANKS = Pattern.compile("[\\s\\p{Z}]+");
 
-    private static final int MOST_CAUSES = 20;
+    private static final int MAX_CAUSES = 20;
 
     private NetworkText() {}
 
@@ -21,7 +21,7 @@ public final class NetworkText {
     public static String explain(Throwable failure) {
         String text = Explanation.of(failure);
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MOST_CAUSES)
+                .limit(MAX_CAUSES)
                 .filter(cause -> cause instanceof ZitiException || cause instanceof ApiException)
                 .findFirst()
                 .map(Explanation::of)

@@ -42,11 +42,11 @@ final class AcmeCertificate implements PublicCertificate {
     /** Let's Encrypt allows five failed validations in an hour. */
     private static final Backoff.Policy RETRIES = Backoff.Policy.doubling(Duration.ofMinutes(2), Duration.ofHours(4));
 
-    private static final Duration LONGEST_RATE_LIMIT = Duration.ofDays(7);
+    private static final Duration MAX_RATE_LIMIT = Duration.ofDays(7);
     private static final Duration ASK_EVERY = Duration.ofHours(6);
-    private static final Duration ASK_AT_MOST_EVERY = Duration.ofMinutes(1);
+    private static final Duration MIN_ASK_INTERVAL = Duration.ofMinutes(1);
     private static final Duration NOTICE = Duration.ofDays(14);
-    private static final int MOST_FAILURES = 1000;
+    private static final int MAX_FAILURES = 1000;
     private static final int MAX_FILE = 1 << 20;
 
     private final String host;
@@ -173,7 +173,7 @@ final class AcmeCertificate implements PublicCertificate {
             // Other settings may be the remedy.
             if (saved.path("for").asText().equals(subject())) {
                 Instant until = Instant.parse(saved.path("until").asText());
-                while (backoff.failures() < Math.min(saved.path("failures").asInt(), MOST_FAILURES)) {
+                while (backoff.failures() < Math.min(saved.path("failures").asInt(), MAX_FAILURES)) {
                     backoff.next();
                 }
                 fail(saved.path("reason").asText(), until);
@@ -198,7 +198,7 @@ final class AcmeCertificate implements PublicCertificate {
         boolean replacedNow = lookedIn >= 0 && lookedIn != generation() && pem().isEmpty();
         lookedIn = generation();
         // Nothing waits that long, unless the clock was ahead.
-        if (replacedNow || !now.isBefore(next) || next.isAfter(now.plus(LONGEST_RATE_LIMIT))) {
+        if (replacedNow || !now.isBefore(next) || next.isAfter(now.plus(MAX_RATE_LIMIT))) {
             attempt(now);
         }
         return Duration.between(clock.instant(), next);
@@ -223,7 +223,7 @@ final class AcmeCertificate implements PublicCertificate {
             }
             if (usable && now.isBefore(due(leaf.get(), window))) {
                 Instant ask = window.flatMap(Issuer.Window::askAgain).orElse(now.plus(ASK_EVERY));
-                ask = earlier(later(ask, now.plus(ASK_AT_MOST_EVERY)), now.plus(ASK_EVERY));
+                ask = earlier(later(ask, now.plus(MIN_ASK_INTERVAL)), now.plus(ASK_EVERY));
                 succeed(earlier(ask, due(leaf.get(), window)));
                 return;
             }
@@ -234,7 +234,7 @@ final class AcmeCertificate implements PublicCertificate {
             use(KeyFile.text(Pem.write(keys.getPrivate()) + Pem.write(chain), generation()));
         } catch (IOException | RuntimeException e) {
             if (e instanceof Issuer.RateLimited limited) {
-                retry = later(retry, earlier(limited.until, now.plus(LONGEST_RATE_LIMIT)));
+                retry = later(retry, earlier(limited.until, now.plus(MAX_RATE_LIMIT)));
             }
             String reason = e instanceof IOException ? Cause.text(e) : Explanation.of(e);
             fail(reason, retry);

@@ -30,14 +30,14 @@ import javax.net.ssl.SSLSession;
  */
 final class AcmeHttp extends HttpClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final int LARGEST_ANSWER = 1 << 20;
+    private static final int MAX_ANSWER_SIZE = 1 << 20;
 
     private final SSLContext tls;
     private final HttpsCalls calls;
 
     AcmeHttp(SSLContext tls) {
         this.tls = tls;
-        this.calls = new HttpsCalls(tls, TIMEOUT, LARGEST_ANSWER);
+        this.calls = new HttpsCalls(tls, TIMEOUT, MAX_ANSWER_SIZE);
     }
 
     @Override

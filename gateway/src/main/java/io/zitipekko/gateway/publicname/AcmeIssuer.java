@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 final class AcmeIssuer implements Issuer {
     private static final Logger LOG = LoggerFactory.getLogger(AcmeIssuer.class);
     /** For each step that the CA takes by itself. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final int MAX_PEM = 1 << 20;
 
@@ -85,9 +85,9 @@ final class AcmeIssuer implements Issuer {
             throws IOException, InterruptedException {
         try {
             Order order = provedOrder(replaced);
-            require(Status.READY, order.waitUntilReady(PATIENCE), order.getError());
+            require(Status.READY, order.waitUntilReady(TIMEOUT), order.getError());
             order.execute(keys);
-            require(Status.VALID, order.waitForCompletion(PATIENCE), order.getError());
+            require(Status.VALID, order.waitForCompletion(TIMEOUT), order.getError());
             return order.getCertificate().getCertificateChain();
         } catch (AcmeException | RuntimeException e) {
             throw failure(e);
@@ -191,7 +191,7 @@ final class AcmeIssuer implements Issuer {
         challenge.accept(Pem.write(keys.getPrivate()) + Pem.write(chain));
         try {
             asked.trigger();
-            if (asked.waitForCompletion(PATIENCE) != Status.VALID) {
+            if (asked.waitForCompletion(TIMEOUT) != Status.VALID) {
                 throw new IOException(
                         "check that " + host + " points to this machine or its cluster, and that port 443 is open: "
                                 + asked.getError().map(Problem::toString).orElse("the validation has failed"));

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 /** The certificates with which a CA validates public names. The CA may reach any controller, so each gets them. Thread-safe. */
 final class Challenges {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final ControllerCluster cluster;
     private final Questions<Boolean> others;
@@ -53,7 +53,7 @@ final class Challenges {
         serve(host, pem);
         CompletableFuture<Void> served = CompletableFuture.allOf(cluster.members().stream()
                 .filter(other -> other.connected() && !other.id().equals(cluster.self()))
-                .map(other -> others.ask(other.id(), number -> new Challenge(number, host, pem), PATIENCE, false))
+                .map(other -> others.ask(other.id(), number -> new Challenge(number, host, pem), TIMEOUT, false))
                 .toArray(CompletableFuture<?>[]::new));
         if (!pem.isEmpty()) {
             served.join();

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 final class KeyStock {
     private static final Backoff.Policy RETRIES = Backoff.Policy.doubling(Duration.ofSeconds(5), Duration.ofHours(1));
-    private static final int MOST_ACCOUNTS = 200;
+    private static final int MAX_ACCOUNTS = 200;
 
     private final Path folder;
     private final Path accountKey;
@@ -117,8 +117,8 @@ final class KeyStock {
 
     /** Saves another controller's account key, so that this one can deactivate the account if that one is stolen. */
     void keep(String key) throws IOException {
-        if (KeyFile.in(accounts, ".key").size() >= MOST_ACCOUNTS) {
-            throw new IOException(accounts + " has " + MOST_ACCOUNTS + " keys: run 'pki replace acme-account'");
+        if (KeyFile.in(accounts, ".key").size() >= MAX_ACCOUNTS) {
+            throw new IOException(accounts + " has " + MAX_ACCOUNTS + " keys: run 'pki replace acme-account'");
         }
         save(accounts, key, ".key");
         if (KeyFile.generation(key) < accountGeneration) {

@@ -45,7 +45,7 @@ public final class PublicSite implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PublicSite.class);
     private static final String VALIDATION = "acme-tls/1";
     /** A machine may sleep, or get the right time only after the start. */
-    private static final Duration LONGEST_SLEEP = Duration.ofMinutes(1);
+    private static final Duration MAX_SLEEP = Duration.ofMinutes(1);
 
     private final PublicName name;
     private final Clock clock;
@@ -245,7 +245,7 @@ public final class PublicSite implements AutoCloseable {
         LogOnce warning = LogOnce.daily(clock);
         try {
             while (true) {
-                Duration pause = LONGEST_SLEEP;
+                Duration pause = MAX_SLEEP;
                 if (followReplacements()) {
                     Optional<Duration> retry = stock.isPresent() ? stock.get().look() : Optional.empty();
                     pause = AcmeCertificate.min(lookAtCertificates(), retry.orElse(pause));
@@ -255,8 +255,7 @@ public final class PublicSite implements AutoCloseable {
                         .ifPresentOrElse(
                                 text -> warning.log(LOG::warn, "the public name " + name.url() + " " + text),
                                 warning::clear);
-                long millis =
-                        Math.max(1, AcmeCertificate.min(pause, LONGEST_SLEEP).toMillis());
+                long millis = Math.max(1, AcmeCertificate.min(pause, MAX_SLEEP).toMillis());
                 if (news.tryAcquire(millis, TimeUnit.MILLISECONDS)) {
                     news.drainPermits();
                 }

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class Machine {
     private static final Logger LOG = LoggerFactory.getLogger(Machine.class);
     private static final Pattern VERSION = Pattern.compile("(\\d{1,9})\\.(\\d{1,9})(?:\\.(\\d{1,9}))?");
-    private static final int LONGEST_WINDOWS_ANSWER = 1000;
+    private static final int MAX_WINDOWS_ANSWER_LENGTH = 1000;
 
     private final RunningPrograms running = new RunningPrograms();
     private final String osType = osType(System.getProperty("os.name", ""));
@@ -58,7 +58,7 @@ final class Machine {
             Process ver = new ProcessBuilder("cmd.exe", "/d", "/c", "ver").start();
             ver.getOutputStream().close();
             String answer =
-                    new String(ver.getInputStream().readNBytes(LONGEST_WINDOWS_ANSWER), StandardCharsets.US_ASCII);
+                    new String(ver.getInputStream().readNBytes(MAX_WINDOWS_ANSWER_LENGTH), StandardCharsets.US_ASCII);
             ver.waitFor(5, TimeUnit.SECONDS);
             ver.destroy();
             return answer;

@@ -42,7 +42,7 @@ public final class PostureReporter implements Posture {
     private static final Logger LOG = LoggerFactory.getLogger(PostureReporter.class);
     private static final Duration LOOK_EVERY = Duration.ofSeconds(10);
     /** Highest number of posture checks that are answered. */
-    private static final int MOST_QUERIES = 1000;
+    private static final int MAX_QUERIES = 1000;
 
     private record Told(String session, PostureAnswers answers) {}
 
@@ -84,7 +84,7 @@ public final class PostureReporter implements Posture {
         boolean more = false;
         synchronized (this) {
             for (PostureQuery query : service.postureQueries()) {
-                if (queries.size() < MOST_QUERIES && !query.equals(queries.put(query.id(), query))) {
+                if (queries.size() < MAX_QUERIES && !query.equals(queries.put(query.id(), query))) {
                     more = true;
                 }
             }

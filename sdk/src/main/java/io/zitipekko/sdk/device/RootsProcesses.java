@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 record RootsProcesses(SocketChannel script, InputStream answers) implements Processes, Closeable {
     static final Path SOCKET = InstalledFiles.locate(Path.of("/run/ziti-pekko-posture.socket"));
 
-    private static final int LONGEST_RECORD = 8192;
+    private static final int MAX_RECORD_LENGTH = 8192;
     private static final Pattern PROCESS = Pattern.compile("(?s)/proc/(\\d{1,10}) (.+)");
 
     static RootsProcesses at(Path socket) throws IOException {
@@ -63,7 +63,7 @@ record RootsProcesses(SocketChannel script, InputStream answers) implements Proc
     private String record() throws IOException {
         ByteArrayOutputStream record = new ByteArrayOutputStream();
         for (int next = answers.read(); next != 0; next = answers.read()) {
-            if (next < 0 || record.size() == LONGEST_RECORD) {
+            if (next < 0 || record.size() == MAX_RECORD_LENGTH) {
                 throw new IOException("the answer of " + SOCKET + " is incomplete");
             }
             record.write(next);

@@ -42,7 +42,7 @@ public final class GatewayDialer {
     /** A frozen server accepts connections, so the next one is asked after this time. */
     private static final Duration HEAD_START = Duration.ofMillis(500);
 
-    private static final int LONGEST_REPLY = 500;
+    private static final int MAX_REPLY_LENGTH = 500;
 
     private final ActorSystem system;
     private final ControllerClient client;
@@ -163,7 +163,7 @@ public final class GatewayDialer {
         return run.first().second().thenCompose(_ -> run.second()).thenApply(received -> {
             String reply = received.first().isEmpty()
                     ? "no reply"
-                    : received.first().getFirst().take(LONGEST_REPLY).utf8String();
+                    : received.first().getFirst().take(MAX_REPLY_LENGTH).utf8String();
             if (!reply.equals(GatewayTunnel.GRANTED)) {
                 Source.<ByteString>empty().runWith(sends, system);
                 received.second().runWith(Sink.cancelled(), system);

@@ -38,9 +38,9 @@ import org.jspecify.annotations.Nullable;
  * futures complete outside the lock, and nothing blocks.
  */
 final class HeldDials {
-    static final Duration LONGEST = Duration.ofSeconds(15);
+    static final Duration MAX_HOLD_TIME = Duration.ofSeconds(15);
     /** Further dials fail at once. UDP flows get only half, because each DNS query has its own. */
-    static final int MOST = 256;
+    static final int MAX_HELD = 256;
 
     /** A server whose machine is down refuses nothing. So a first attempt counts as held after this time. */
     private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(5);
@@ -102,7 +102,7 @@ final class HeldDials {
      */
     <T> Dial<T> of(
             Object target, Framing framing, Function<Progress, CompletionStage<T>> attempt, Consumer<T> discard) {
-        return new Dial<>(target, framing == Framing.DATAGRAMS ? MOST / 2 : MOST, attempt, discard);
+        return new Dial<>(target, framing == Framing.DATAGRAMS ? MAX_HELD / 2 : MAX_HELD, attempt, discard);
     }
 
     /** The dial of one connection, with all of its attempts. */
@@ -137,7 +137,7 @@ final class HeldDials {
         CompletionStage<T> start() {
             Throwable known;
             synchronized (HeldDials.this) {
-                deadline = timer.nanoTime() + LONGEST.toNanos();
+                deadline = timer.nanoTime() + MAX_HOLD_TIME.toNanos();
                 RetryQueue queue = queues.get(target);
                 known = queue != null && !queue.waiting.isEmpty() && enqueue(queue.lastFailure)
                         ? queue.lastFailure
@@ -333,9 +333,10 @@ final class HeldDials {
     private boolean isJustAfterAnOutage() {
         boolean unanswered;
         synchronized (this) {
-            unanswered = unansweredAt.isPresent() && timer.nanoTime() - unansweredAt.getAsLong() < LONGEST.toNanos();
+            unanswered =
+                    unansweredAt.isPresent() && timer.nanoTime() - unansweredAt.getAsLong() < MAX_HOLD_TIME.toNanos();
         }
-        return unanswered || sawRestartWithin.test(LONGEST);
+        return unanswered || sawRestartWithin.test(MAX_HOLD_TIME);
     }
 
     private void pause(Object target, RetryQueue queue) {

@@ -26,7 +26,7 @@ enum Outage {
     /** A server is there, but has no time. */
     BUSY;
 
-    private static final int MOST_CAUSES = 10;
+    private static final int MAX_CAUSES = 10;
 
     static Outage of(Throwable failure) {
         ConnectionFailure connection = ConnectionFailure.of(failure);
@@ -34,7 +34,7 @@ enum Outage {
             return NONE;
         }
         List<Throwable> causes = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MOST_CAUSES)
+                .limit(MAX_CAUSES)
                 .toList();
         Outage worst = connection == ConnectionFailure.BUSY ? BUSY : NONE;
         for (Throwable cause : causes) {

@@ -24,7 +24,7 @@ final class Attempts {
     /** A router that takes longer than this from the TCP connection to its verdict is busy. */
     private static final long SLOW = TimeUnit.SECONDS.toNanos(2);
 
-    private static final int MOST = 4;
+    private static final int MAX_COUNT = 4;
 
     private static final Backoff.Policy UNREACHED =
             new Backoff.Policy(Duration.ofMillis(600), Duration.ofMillis(600), 1, Backoff.Jitter.SHORTEN);
@@ -134,7 +134,7 @@ final class Attempts {
     }
 
     Running add(ChannelAttempt attempt, long now) {
-        if (running.size() == MOST) {
+        if (running.size() == MAX_COUNT) {
             // The oldest one keeps all of its time, for a very slow line.
             running.remove(1).attempt.cancel();
         }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** What the encryption stage must know of a connection of the SDK. Not thread-safe. */
 final class CipherEnd implements Incoming.End {
     /** The most that UDP carries over IPv4. */
-    static final int LONGEST_DATAGRAM = 65_507;
+    static final int MAX_DATAGRAM_LENGTH = 65_507;
 
     private final EdgeConnection connection;
     private final @Nullable SessionKeys keys;
@@ -31,9 +31,9 @@ final class CipherEnd implements Incoming.End {
     @Override
     public int nextLength(int waiting, boolean takesLong) {
         if (framing == Framing.DATAGRAMS) {
-            if (waiting > LONGEST_DATAGRAM) {
+            if (waiting > MAX_DATAGRAM_LENGTH) {
                 throw new IllegalArgumentException(
-                        "datagram of " + waiting + " bytes (expected: at most " + LONGEST_DATAGRAM + ")");
+                        "datagram of " + waiting + " bytes (expected: at most " + MAX_DATAGRAM_LENGTH + ")");
             }
             return waiting;
         }

@@ -17,7 +17,7 @@ public final class Drain {
      * Number of looks without progress after which the peers count as dead. Networks repair a lost way within ten
      * seconds, and a circuit sends its data again some 13 seconds after the first attempt.
      */
-    private static final int PATIENCE = 15;
+    private static final int TIMEOUT = 15;
 
     private Drain() {}
 
@@ -41,7 +41,7 @@ public final class Drain {
                 .thenCompose(_ -> {
                     long now = left.getAsLong();
                     int idleNow = now < least ? 0 : idle + 1;
-                    return done.isDone() || idleNow >= PATIENCE
+                    return done.isDone() || idleNow >= TIMEOUT
                             ? CompletableFuture.completedFuture(null)
                             : until(done, left, lookEvery, Math.min(least, now), idleNow);
                 });

@@ -44,7 +44,7 @@ public final class EdgeChannel implements ChannelHandler {
     private static final Logger LOG = LoggerFactory.getLogger(EdgeChannel.class);
     private static final int LAST_OWN_ID = 0x7ffffffd;
     private static final int BINDS_AT_ONCE = 64;
-    private static final int LONGEST_IDS = 8 << 10;
+    private static final int MAX_IDS_LENGTH = 8 << 10;
     /** The Protobuf message with the index -1. */
     private static final ByteString FROM_THE_START = ByteString.fromInts(8, -1, -1, -1, -1, -1, -1, -1, -1, -1, 1);
     /** Time in which streams that have just ended pass their last data on. */
@@ -394,7 +394,7 @@ public final class EdgeChannel implements ChannelHandler {
                 namesControllers = true;
                 onControllers.accept(
                         Set.copyOf(message.body()
-                                .take(LONGEST_IDS)
+                                .take(MAX_IDS_LENGTH)
                                 .utf8String()
                                 .lines()
                                 .toList()),

@@ -17,7 +17,7 @@ final class PayloadSize {
     private static final long VERY_FAST_LINE = 4 * FAST_LINE;
 
     /** The receiver acknowledges two of the longest payloads at once. */
-    private static final long MIN_WINDOW_OF_LONGEST = 4L * SecretStream.LONG_MESSAGE;
+    private static final long MIN_WINDOW_FOR_MAX_PAYLOAD = 4L * SecretStream.LONG_MESSAGE;
 
     /** A connection may take a direct path, which is slower than that of the others. */
     private static final long FAIR_PART = FAST_LINE / 10;
@@ -58,7 +58,7 @@ final class PayloadSize {
         long ofLine = line.at(now);
         long ofConnection = own.at(now);
         int longest = ofConnection >= FAIR_PART && ofLine >= FAST_LINE ? LONG : SecretStreamFlow.CHUNK;
-        if (ofConnection >= FAST_LINE && ofLine >= VERY_FAST_LINE && window >= MIN_WINDOW_OF_LONGEST) {
+        if (ofConnection >= FAST_LINE && ofLine >= VERY_FAST_LINE && window >= MIN_WINDOW_FOR_MAX_PAYLOAD) {
             longest = SecretStream.LONG_MESSAGE;
         }
         int length = Math.min(waiting, longest);

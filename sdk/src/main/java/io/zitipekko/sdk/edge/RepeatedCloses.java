@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * and the peers of its circuits would wait, until TCP gives up after minutes. Thread-safe.
  */
 final class RepeatedCloses {
-    private static final int MOST_CHANNELS = 16;
+    private static final int MAX_CHANNELS = 16;
 
     /** By the connection id of the silent channel. At most one message for each of its sinks. */
     private final Map<String, List<Message>> waiting = new LinkedHashMap<>();
@@ -29,7 +29,7 @@ final class RepeatedCloses {
                 .add(close.withHeaders(close.headers().toBuilder()
                         .string(EdgeHeader.FORMER_CHANNEL, id)
                         .build()));
-        if (waiting.size() > MOST_CHANNELS) {
+        if (waiting.size() > MAX_CHANNELS) {
             waiting.remove(waiting.keySet().iterator().next());
         }
         flush();

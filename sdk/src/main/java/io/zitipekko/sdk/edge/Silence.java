@@ -45,13 +45,13 @@ final class Silence {
      */
     record Circumstances(Urgency urgency, boolean reached, boolean alone) {}
 
-    private static final long PATIENCE = TimeUnit.MILLISECONDS.toNanos(600);
+    private static final long TIMEOUT = TimeUnit.MILLISECONDS.toNanos(600);
     /** A router that has just started checks a session once it has the data model. */
-    private static final long FIRST_PATIENCE = TimeUnit.SECONDS.toNanos(3);
+    private static final long FIRST_TIMEOUT = TimeUnit.SECONDS.toNanos(3);
     /** Probes that outlast an outage spoil the measured latency. */
-    private static final long LONGEST_PATIENCE = TimeUnit.SECONDS.toNanos(2);
+    private static final long MAX_TIMEOUT = TimeUnit.SECONDS.toNanos(2);
     /** One to two times this for a busy router. A load balancer beside it acknowledges also for a dead connection. */
-    private static final long BUSY_PATIENCE = TimeUnit.SECONDS.toNanos(3);
+    private static final long BUSY_TIMEOUT = TimeUnit.SECONDS.toNanos(3);
 
     /** After this much more, busy connections look for another router. With the probe, it is about a stalled circuit's time. */
     private static final long STALLS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -66,7 +66,7 @@ final class Silence {
     private static final long NEARER = TimeUnit.MILLISECONDS.toNanos(10);
 
     private static final long FORGIVEN = TimeUnit.MINUTES.toNanos(2);
-    private static final int MOST_DOUBLINGS = 4;
+    private static final int MAX_DOUBLINGS = 4;
     /** A router's retransmissions slow down in an outage that this end does not notice, so used channels are probed more. */
     private static final int PROBES_WHEN_USED = 10;
 
@@ -113,7 +113,7 @@ final class Silence {
             long waited = liveness.silenceNanos(now);
             if (waited > patience(liveness, now)) {
                 begin(now, false);
-            } else if (waited > PATIENCE / 2) {
+            } else if (waited > TIMEOUT / 2) {
                 // The first question only loads the native code.
                 var _ = tcp.contact();
             }
@@ -175,7 +175,7 @@ final class Silence {
     private void begin(long now, boolean byMachine) {
         silent = true;
         since = now;
-        busyUntil = now + BUSY_PATIENCE + random.nextLong(BUSY_PATIENCE);
+        busyUntil = now + BUSY_TIMEOUT + random.nextLong(BUSY_TIMEOUT);
         stalled = false;
         explained = byMachine;
     }
@@ -197,14 +197,14 @@ final class Silence {
             doublings = 0;
         }
         return liveness.hasAnswered()
-                ? Math.max(PATIENCE, Math.min(LONGEST_PATIENCE, 4 * liveness.latencyNanos())) << doublings
-                : FIRST_PATIENCE;
+                ? Math.max(TIMEOUT, Math.min(MAX_TIMEOUT, 4 * liveness.latencyNanos())) << doublings
+                : FIRST_TIMEOUT;
     }
 
     /** If a fresh channel worked at once, the old one may only have been busy. So the next one gets twice the time. */
     void replaced(long now) {
         if (!explained && now - since < UNREACHABLE) {
-            doublings = Math.min(MOST_DOUBLINGS, doublings + 1);
+            doublings = Math.min(MAX_DOUBLINGS, doublings + 1);
             doubledAt = now;
         }
     }

@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
 public final class Enrollment {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_ANSWER = 4 << 20;
-    private static final int MOST_CONTROLLERS = 20;
+    private static final int MAX_CONTROLLERS = 20;
     private static final String ALREADY_ENROLLED = "ENROLLMENT_IDENTITY_ALREADY_ENROLLED";
 
     /** The controller refused an enrollment with this code. */
@@ -144,7 +144,7 @@ public final class Enrollment {
                     .path(0)
                     .path("url")
                     .asText("");
-            if (all.size() < MOST_CONTROLLERS && url.startsWith("https://")) {
+            if (all.size() < MAX_CONTROLLERS && url.startsWith("https://")) {
                 all.add(URI.create(url));
             }
         }

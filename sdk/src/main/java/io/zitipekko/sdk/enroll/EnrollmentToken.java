@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * @param roots the root CAs of the network; none in tokens of OpenZiti and of standalone controllers
  */
 record EnrollmentToken(SignedJWT jwt, URI issuer, String subject, String method, String secret, RootPins roots) {
-    private static final int MOST_CONTROLLERS = 20;
+    private static final int MAX_CONTROLLERS = 20;
     private static final int MAX_LENGTH = 64 << 10;
     /** Methods whose tokens contain no secret and need no expiry. They only lead to a network. */
     private static final Set<String> STANDING = Set.of("ca", "network");
@@ -83,7 +83,7 @@ record EnrollmentToken(SignedJWT jwt, URI issuer, String subject, String method,
     List<EnrollmentToken> atOthers() {
         Object named = jwt.getPayload().toJSONObject().get("ctrls");
         return (named instanceof List<?> addresses ? addresses.stream() : Stream.empty())
-                .limit(MOST_CONTROLLERS)
+                .limit(MAX_CONTROLLERS)
                 .flatMap(address -> HostPort.tryParse(String.valueOf(address).replaceFirst("^tls:", "")).stream())
                 .filter(address -> address.host().matches("[\\w.:-]+"))
                 .map(address -> URI.create("https://" + address))

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class PinnedRoots {
     private static final Logger LOG = LoggerFactory.getLogger(PinnedRoots.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
-    private static final int LARGEST_BUNDLE = 4 << 20;
+    private static final int MAX_BUNDLE_SIZE = 4 << 20;
 
     private PinnedRoots() {}
 
@@ -54,7 +54,7 @@ public final class PinnedRoots {
         URI uri = URI.create(controller + "/.well-known/est/cacerts");
         // The request has no secret, and only certificates with a pinned digest are taken from the answer.
         HttpAnswer unverified = new HttpsCalls(
-                        SslContexts.anonymousClient(new AnyServer()), TIMEOUT, LARGEST_BUNDLE, proxy)
+                        SslContexts.anonymousClient(new AnyServer()), TIMEOUT, MAX_BUNDLE_SIZE, proxy)
                 .sendAndWait("GET", uri, Map.of(), null);
         List<X509Certificate> roots;
         try {

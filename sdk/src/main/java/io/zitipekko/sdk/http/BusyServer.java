@@ -20,7 +20,7 @@ public final class BusyServer {
     static final Backoff.Policy HANDSHAKES = Backoff.Policy.doubling(Duration.ofMillis(500), Duration.ofSeconds(2))
             .with(Backoff.Jitter.SPREAD);
 
-    private static final int MOST_REQUESTS = 256;
+    private static final int MAX_REQUESTS = 256;
 
     private record Deferred(HttpAnswer answer, long until) {}
 
@@ -64,7 +64,7 @@ public final class BusyServer {
         if (refusal().isEmpty()) {
             handshakes.reset();
         }
-        if (deferred.size() < MOST_REQUESTS) {
+        if (deferred.size() < MAX_REQUESTS) {
             // Clients that were refused together must not return together.
             answer.retryAfter()
                     .map(pause -> (long) (pause.toNanos() * (1 + random.nextDouble() / 2)))

@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 @Internal
 public record HttpAnswer(int status, String body, Map<String, List<String>> headers) {
-    private static final long LONGEST_RETRY_SECONDS = 300;
+    private static final long MAX_RETRY_SECONDS = 300;
 
     /** An answer without headers. */
     public HttpAnswer(int status, String body) {
@@ -44,7 +44,7 @@ public record HttpAnswer(int status, String body, Map<String, List<String>> head
         return header("Retry-After")
                 .filter(_ -> status == 429 || status == 503)
                 .flatMap(text -> text.matches("[0-9]{1,9}") ? Optional.of(Long.parseLong(text)) : secondsUntil(text))
-                .map(seconds -> Duration.ofSeconds(Math.max(0, Math.min(LONGEST_RETRY_SECONDS, seconds))));
+                .map(seconds -> Duration.ofSeconds(Math.max(0, Math.min(MAX_RETRY_SECONDS, seconds))));
     }
 
     /** By the server's own clock, because this machine's may be wrong. */

@@ -69,10 +69,10 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class HttpsCalls {
-    private static final int MOST_AT_ONCE = 64;
+    private static final int MAX_AT_ONCE = 64;
     private static final String PROXY_AUTHORIZATION = "Proxy-Authorization";
     /** A machine that is switched off refuses no connection. Its callers have other servers to try. */
-    private static final Duration LONGEST_CONNECT = Duration.ofSeconds(10);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     /** Each client's dispatcher bounds its calls. */
     private static final ExecutorService CALLS = Executors.newThreadPerTaskExecutor(Thread.ofVirtual()
@@ -140,12 +140,12 @@ public final class HttpsCalls {
     @SuppressWarnings("deprecation") // OkHttp has no other way to leave a socket's ALPN names alone.
     private static OkHttpClient client(NamedHostSockets tls, Duration timeout, Optional<HttpProxy> proxy) {
         Dispatcher dispatcher = new Dispatcher(CALLS);
-        dispatcher.setMaxRequests(MOST_AT_ONCE);
-        dispatcher.setMaxRequestsPerHost(MOST_AT_ONCE);
+        dispatcher.setMaxRequests(MAX_AT_ONCE);
+        dispatcher.setMaxRequestsPerHost(MAX_AT_ONCE);
         OkHttpClient.Builder builder = new OkHttpClient.Builder()
                 .dispatcher(dispatcher)
                 .connectionPool(
-                        new ConnectionPool(MOST_AT_ONCE, KeptConnection.MAX_TRUSTED_IDLE.toSeconds(), TimeUnit.SECONDS))
+                        new ConnectionPool(MAX_AT_ONCE, KeptConnection.MAX_TRUSTED_IDLE.toSeconds(), TimeUnit.SECONDS))
                 .socketFactory(new PromptSockets())
                 .sslSocketFactory(tls, new TrustOfTheContext())
                 // The trust manager checks the name during the handshake, see NamedHostSockets.
@@ -159,7 +159,7 @@ public final class HttpsCalls {
                 .followRedirects(false)
                 .addNetworkInterceptor(RepeatableCall::sending)
                 .retryOnConnectionFailure(true)
-                .connectTimeout(timeout.compareTo(LONGEST_CONNECT) < 0 ? timeout : LONGEST_CONNECT)
+                .connectTimeout(timeout.compareTo(CONNECT_TIMEOUT) < 0 ? timeout : CONNECT_TIMEOUT)
                 .readTimeout(timeout)
                 .writeTimeout(timeout)
                 .callTimeout(timeout)
@@ -210,7 +210,7 @@ public final class HttpsCalls {
         if (machine == null) {
             return Optional.empty();
         }
-        if (kept.size() >= MOST_AT_ONCE) {
+        if (kept.size() >= MAX_AT_ONCE) {
             // Servers have come and gone.
             releaseConnections();
             keepsOn = machine;

@@ -50,18 +50,18 @@ final class KeptConnection {
     /** For this time after an answer, any call may rely on a connection. */
     static final Duration MAX_TRUSTED_IDLE = Duration.ofSeconds(3);
 
-    private static final Duration LEAST_PATIENCE = Duration.ofMillis(500);
-    private static final Duration MOST_PATIENCE = Duration.ofSeconds(3);
-    private static final Duration BACKGROUND_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration MIN_TIMEOUT = Duration.ofMillis(500);
+    private static final Duration MAX_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration BACKGROUND_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration RECHECK = Duration.ofMillis(100);
     /** To wait for more calls than these would take longer than a new connection does. */
-    private static final int MOST_WAITING = 3;
+    private static final int MAX_WAITING = 3;
 
-    private static final int MOST_WAITING_IN_BACKGROUND = 8;
+    private static final int MAX_WAITING_IN_BACKGROUND = 8;
 
     private static final Duration MIN_SLEEP = Duration.ofSeconds(2);
     /** A new connection resolves the server's name and verifies its certificate again. */
-    private static final Duration LONGEST_LIFE = Duration.ofDays(1);
+    private static final Duration MAX_LIFETIME = Duration.ofDays(1);
 
     /** The machine's clocks, routes and TCP state. They show a sleep, another network, or a lost path. */
     record Machine(
@@ -113,7 +113,7 @@ final class KeptConnection {
 
     private OkHttpClient withOwnPool() {
         return shared.newBuilder()
-                .connectionPool(new ConnectionPool(1, KeptConnections.LONGEST_IDLE.toSeconds(), TimeUnit.SECONDS))
+                .connectionPool(new ConnectionPool(1, KeptConnections.MAX_IDLE_TIME.toSeconds(), TimeUnit.SECONDS))
                 .addNetworkInterceptor(this::exchange)
                 .build();
     }
@@ -143,8 +143,8 @@ final class KeptConnection {
     synchronized CompletionStage<Optional<OkHttpClient>> turn(CallKind kind) {
         int most = switch (kind) {
             case CHANGE, PROBE -> 0;
-            case QUERY -> MOST_WAITING;
-            case BACKGROUND -> MOST_WAITING_IN_BACKGROUND;
+            case QUERY -> MAX_WAITING;
+            case BACKGROUND -> MAX_WAITING_IN_BACKGROUND;
         };
         if (!taken || closed || waiting.size() >= most) {
             return CompletableFuture.completedStage(take(kind));
@@ -196,10 +196,10 @@ final class KeptConnection {
     /** The time after which a call suspects that the connection is lost. A server that is far away or slow gets more. */
     private synchronized Duration timeout(CallKind kind) {
         if (kind == CallKind.BACKGROUND) {
-            return BACKGROUND_PATIENCE;
+            return BACKGROUND_TIMEOUT;
         }
-        long nanos = Math.min(MOST_PATIENCE.toNanos(), 3 * lastWait.toNanos());
-        return Duration.ofNanos(Math.max(LEAST_PATIENCE.toNanos(), nanos));
+        long nanos = Math.min(MAX_TIMEOUT.toNanos(), 3 * lastWait.toNanos());
+        return Duration.ofNanos(Math.max(MIN_TIMEOUT.toNanos(), nanos));
     }
 
     /** @param failure null if the call has got an answer */
@@ -286,7 +286,7 @@ final class KeptConnection {
     private AtomicReference<@Nullable RepeatableCall> watchDelivery(Interceptor.Chain chain) {
         AtomicReference<@Nullable RepeatableCall> unanswered =
                 new AtomicReference<>(chain.request().tag(RepeatableCall.class));
-        checkDelivery(LEAST_PATIENCE, Objects.requireNonNull(chain.connection()).socket(), unanswered);
+        checkDelivery(MIN_TIMEOUT, Objects.requireNonNull(chain.connection()).socket(), unanswered);
         return unanswered;
     }
 
@@ -302,7 +302,7 @@ final class KeptConnection {
             } else if (delivery == Delivery.OVERDUE) {
                 call.suspectConnection();
                 // A busy server may turn the new connection away, and no answer will come over this one.
-                checkDelivery(MOST_PATIENCE, socket, unanswered);
+                checkDelivery(MAX_TIMEOUT, socket, unanswered);
             }
         });
     }
@@ -311,7 +311,7 @@ final class KeptConnection {
         InetSocketAddress remote = (InetSocketAddress) socket.getRemoteSocketAddress();
         X509Certificate leaf = (X509Certificate) socket.getSession().getPeerCertificates()[0];
         Instant expiry = leaf.getNotAfter().toInstant();
-        Instant old = machine.wallClock().instant().plus(LONGEST_LIFE);
+        Instant old = machine.wallClock().instant().plus(MAX_LIFETIME);
         return new Opened(socket, remote, machine.source().apply(remote), expiry.isBefore(old) ? expiry : old);
     }
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RepeatableCall {
     /** A slow answer must arrive although routers come and go. */
-    private static final int MOST_REPEATS = 3;
+    private static final int MAX_REPEATS = 3;
 
     /** The paths to several routers return one after the other. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -188,7 +188,7 @@ final class RepeatableCall {
                 && first
                 && !sent
                 && !call.isCanceled()
-                && repeats < MOST_REPEATS
+                && repeats < MAX_REPEATS
                 && ConnectionFailure.of(failure) == ConnectionFailure.CLOSED;
         if (retries) {
             startAgain();
@@ -206,7 +206,7 @@ final class RepeatableCall {
 
     synchronized void repeat() {
         boolean safe = !sent || repeatable;
-        boolean due = repeats == 0 || (repeats < MOST_REPEATS && System.nanoTime() - repeatedAt > PAUSE_NANOS);
+        boolean due = repeats == 0 || (repeats < MAX_REPEATS && System.nanoTime() - repeatedAt > PAUSE_NANOS);
         if (safe && due && unanswered.contains(this) && !call.isCanceled()) {
             startAgain();
         }

@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class ServiceHttpClient extends HttpClient {
     /** Longest time in which an application may read nothing of an answer that it has received. */
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final OkHttpClient client;
     private final SSLContext tls;
@@ -61,7 +61,7 @@ public final class ServiceHttpClient extends HttpClient {
 
     /** @param dns gives the address with which the sockets connect */
     public ServiceHttpClient(SocketFactory sockets, Dns dns) {
-        this(sockets, dns, PATIENCE);
+        this(sockets, dns, TIMEOUT);
     }
 
     ServiceHttpClient(SocketFactory sockets, Dns dns, Duration patience) {

@@ -9,7 +9,7 @@ import java.util.function.Function;
 
 /** Asks the application for a one-time password until one is right, but only a few times. */
 record TotpPrompt(OneTimeCodes codes) {
-    private static final int MOST = 5;
+    private static final int MAX_COUNT = 5;
 
     /**
      * @param give sends a one-time password to the controller; fails with an {@link ApiException} of status 400 when it
@@ -31,11 +31,12 @@ record TotpPrompt(OneTimeCodes codes) {
                     if (!(cause instanceof ApiException refused) || refused.status() != 400) {
                         return CompletableFuture.failedStage(cause);
                     }
-                    return request.attempt() < MOST
+                    return request.attempt() < MAX_COUNT
                             ? ask(new OneTimeCodeRequest(request.attempt() + 1, request.newAuthenticator()), give)
                             : CompletableFuture.failedStage(new LoginException(
                                     LoginException.Reason.ONE_TIME_CODE,
-                                    "none of " + MOST + " TOTP codes was accepted; check the clock of the device that"
+                                    "none of " + MAX_COUNT
+                                            + " TOTP codes was accepted; check the clock of the device that"
                                             + " generates them",
                                     cause));
                 }));

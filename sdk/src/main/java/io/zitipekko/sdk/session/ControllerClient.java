@@ -384,8 +384,8 @@ public final class ControllerClient {
                     ? controllers.secondOpinion.of(
                             site.api(),
                             send,
-                            isPoll ? SecondOpinion.LONG_PATIENCE : SecondOpinion.PATIENCE,
-                            () -> search(controllers.inTurn(), SecondOpinion.PATIENCE))
+                            isPoll ? SecondOpinion.LONG_TIMEOUT : SecondOpinion.TIMEOUT,
+                            () -> search(controllers.inTurn(), SecondOpinion.TIMEOUT))
                     : send.apply(site.api()).thenApply(answer -> new Answered(site.api(), answer));
             return answered.thenCompose(at -> learn(
                             new ControllerSite(site.http(), at.controller()), path, headers, at.answer())

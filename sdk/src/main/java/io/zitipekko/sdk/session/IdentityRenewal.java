@@ -56,9 +56,9 @@ public final class IdentityRenewal {
     private static final Logger LOG = LoggerFactory.getLogger(IdentityRenewal.class);
     private static final String AUTHENTICATORS = "/current-identity/authenticators";
     private static final Duration FIRST_RETRY = Duration.ofMinutes(5);
-    private static final Duration LONGEST_RETRY = Duration.ofDays(1);
+    private static final Duration MAX_RETRY = Duration.ofDays(1);
     /** A renewal makes all copies of the identity file invalid, so it comes late. */
-    private static final Duration LONGEST_LEAD = Duration.ofDays(30);
+    private static final Duration MAX_LEAD = Duration.ofDays(30);
 
     private final ControllerClient client;
     private final SessionKeeper keeper;
@@ -139,7 +139,7 @@ public final class IdentityRenewal {
 
     private void failed(Throwable failure) {
         notBefore = retryAt(clock.instant(), pause, end());
-        pause = pause.multipliedBy(4).compareTo(LONGEST_RETRY) < 0 ? pause.multipliedBy(4) : LONGEST_RETRY;
+        pause = pause.multipliedBy(4).compareTo(MAX_RETRY) < 0 ? pause.multipliedBy(4) : MAX_RETRY;
         warning.log(
                 LOG::warn,
                 "the certificate of " + identity.token() + " expires at " + end() + ", and renewal failed: "
@@ -245,7 +245,7 @@ public final class IdentityRenewal {
         Instant from = leaf.getNotBefore().toInstant();
         Instant end = leaf.getNotAfter().toInstant();
         Duration third = Duration.between(from, end).dividedBy(3);
-        return end.minus(third.compareTo(LONGEST_LEAD) < 0 ? third : LONGEST_LEAD);
+        return end.minus(third.compareTo(MAX_LEAD) < 0 ? third : MAX_LEAD);
     }
 
     private CompletionStage<Boolean> renewIfWanted() {

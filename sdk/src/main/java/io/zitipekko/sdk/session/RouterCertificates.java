@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  */
 record RouterCertificates(ControllerClient client, TrustAnchors anchors, Clock clock) {
     /** Controllers accept a session certificate in verified connections for twice as long. */
-    private static final Duration LONGEST_USE = Duration.ofHours(12);
+    private static final Duration MAX_USE_TIME = Duration.ofHours(12);
 
     /** Gets the first certificate of this API session. With its refresh token, it also counts in verified connections. */
     CompletionStage<Identity> issue(LoggedIn login) {
@@ -81,6 +81,6 @@ record RouterCertificates(ControllerClient client, TrustAnchors anchors, Clock c
         Instant from = leaf.getNotBefore().toInstant();
         Duration life = Duration.between(from, leaf.getNotAfter().toInstant());
         Duration use = life.multipliedBy(2).dividedBy(3);
-        return Duration.between(clock.instant(), from.plus(use.compareTo(LONGEST_USE) < 0 ? use : LONGEST_USE));
+        return Duration.between(clock.instant(), from.plus(use.compareTo(MAX_USE_TIME) < 0 ? use : MAX_USE_TIME));
     }
 }

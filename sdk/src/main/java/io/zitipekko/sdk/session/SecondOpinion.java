@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class SecondOpinion {
     /** For an answer, and then for each controller's version. A slow query is not repeated while its controller tells that. */
-    static final Duration PATIENCE = Duration.ofMillis(250);
+    static final Duration TIMEOUT = Duration.ofMillis(250);
 
     /** For a poll, which nobody waits for. A busy controller lets a handshake wait for up to 4 s. */
-    static final Duration LONG_PATIENCE = Duration.ofSeconds(5);
+    static final Duration LONG_TIMEOUT = Duration.ofSeconds(5);
 
     private static final long SEARCH_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
 

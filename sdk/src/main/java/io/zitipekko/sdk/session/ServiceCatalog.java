@@ -47,7 +47,7 @@ public final class ServiceCatalog {
     /** Number of services that are searched for similar names. */
     private static final int SIMILAR_AMONG = 500;
     /** An application may use new services for months. With more than this, all are forgotten. */
-    private static final int MOST = 50_000;
+    private static final int MAX_COUNT = 50_000;
 
     /** Number of ids in one filter, so that the URL stays short. */
     private static final int IDS_TOGETHER = 50;
@@ -102,7 +102,7 @@ public final class ServiceCatalog {
         this.clock = clock;
         this.names = new ServiceNames(
                 filter -> keeper.authenticated(session -> client.get(
-                        "/services?limit=" + ServiceNames.MOST_TOGETHER + "&filter="
+                        "/services?limit=" + ServiceNames.MAX_TOGETHER + "&filter="
                                 + URLEncoder.encode(filter, StandardCharsets.UTF_8) + "&"
                                 + types(List.of()).collect(Collectors.joining("&")),
                         session.token())),
@@ -158,7 +158,7 @@ public final class ServiceCatalog {
     private ServiceDetail read(JsonNode item) {
         ServiceDetail service = ApiAnswers.service(
                 item, keeper.certificate().map(Verification::isPossible).orElse(true));
-        if (item.path("bindOnAllRouters").asBoolean() && bindOnAllRouters.size() < MOST) {
+        if (item.path("bindOnAllRouters").asBoolean() && bindOnAllRouters.size() < MAX_COUNT) {
             bindOnAllRouters.add(service.id());
         } else {
             bindOnAllRouters.remove(service.id());
@@ -205,7 +205,7 @@ public final class ServiceCatalog {
 
     /** Remembers a service that a controller has just listed, so that its first use needs no request. */
     public void remember(ServiceDetail service) {
-        if (services.size() < MOST - 1 || services.containsKey(service.name())) {
+        if (services.size() < MAX_COUNT - 1 || services.containsKey(service.name())) {
             services.put(service.name(), CompletableFuture.completedFuture(service));
         }
     }
@@ -343,7 +343,7 @@ public final class ServiceCatalog {
         if (known != null) {
             return known;
         }
-        if (map.size() >= MOST) {
+        if (map.size() >= MAX_COUNT) {
             // Together, because an old list of routers would count as a new one.
             forgetAll();
         }

@@ -27,15 +27,15 @@ import org.jspecify.annotations.Nullable;
  * meanwhile share the next request, so a host of hundreds of services does not send hundreds of requests. Thread-safe.
  */
 final class ServiceNames {
-    static final int MOST_TOGETHER = 32;
+    static final int MAX_TOGETHER = 32;
     /**
      * Highest number of characters in the names of a request with several names. The URL then stays below 10 KiB, even
      * when each character is escaped.
      */
-    private static final int MOST_CHARACTERS = 1000;
+    private static final int MAX_CHARACTERS = 1000;
 
     /** Starts the next request after 1 s, so that a request without an answer does not delay the others. */
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private record Wanted(String name, CompletableFuture<Optional<ServiceDetail>> found) {}
 
@@ -80,7 +80,7 @@ final class ServiceNames {
                 askNext();
             }
         };
-        Timers.Timer impatient = timers.once(PATIENCE, nextOnce);
+        Timers.Timer impatient = timers.once(TIMEOUT, nextOnce);
         listed(together).whenComplete((byName, failure) -> {
             impatient.cancel();
             nextOnce.run();
@@ -121,9 +121,9 @@ final class ServiceNames {
             return next;
         }
         int characters = 0;
-        while (next.size() < MOST_TOGETHER && !waiting.isEmpty()) {
+        while (next.size() < MAX_TOGETHER && !waiting.isEmpty()) {
             characters += waiting.peek().name().length();
-            if (!next.isEmpty() && characters > MOST_CHARACTERS) {
+            if (!next.isEmpty() && characters > MAX_CHARACTERS) {
                 break;
             }
             next.add(waiting.remove());

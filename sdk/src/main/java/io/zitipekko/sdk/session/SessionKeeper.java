@@ -35,7 +35,7 @@ public final class SessionKeeper {
     private static final AtomicLong STARTED = new AtomicLong();
 
     /** Longest time for which {@link #close} waits for controllers. */
-    private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private final ActorSystem system;
     private final ControllerClient client;
@@ -228,7 +228,7 @@ public final class SessionKeeper {
         CompletionStage<Void> ended = closing;
         if (ended == null) {
             ended = shared.logOut()
-                    .completeOnTimeout(null, CLOSE_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                    .completeOnTimeout(null, CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .minimalCompletionStage();
             closing = ended;
             tell(new SessionRefresher.Close());

@@ -53,9 +53,9 @@ final class SessionRefresher extends AbstractBehavior<SessionRefresher.Command> 
     private static final Logger LOG = LoggerFactory.getLogger(SessionRefresher.class);
 
     /** A session may live for years, but Pekko's timers cannot run that long. */
-    private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
+    private static final Duration MAX_PAUSE = Duration.ofDays(1);
     /** With a wrong clock, a certificate for routers seems to be due as soon as it was issued. */
-    private static final Duration LEAST_PAUSE = Duration.ofMinutes(1);
+    private static final Duration MIN_PAUSE = Duration.ofMinutes(1);
 
     sealed interface Command extends DeadLetterSuppression {}
 
@@ -262,7 +262,7 @@ final class SessionRefresher extends AbstractBehavior<SessionRefresher.Command> 
                 .dividedBy(1000)
                 .multipliedBy(ThreadLocalRandom.current().nextInt(600, 700));
         return calls.untilCertificateIsDue(held)
-                .map(due -> shorter(pause, due.compareTo(LEAST_PAUSE) < 0 ? LEAST_PAUSE : due))
+                .map(due -> shorter(pause, due.compareTo(MIN_PAUSE) < 0 ? MIN_PAUSE : due))
                 .orElse(pause);
     }
 
@@ -308,7 +308,7 @@ final class SessionRefresher extends AbstractBehavior<SessionRefresher.Command> 
     }
 
     private void dueAfter(Duration pause) {
-        timers.startSingleTimer(Due.class, new Due(), shorter(pause, LONGEST_PAUSE));
+        timers.startSingleTimer(Due.class, new Due(), shorter(pause, MAX_PAUSE));
     }
 
     private static Duration shorter(Duration a, Duration b) {

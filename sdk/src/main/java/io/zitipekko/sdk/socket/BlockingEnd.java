@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The application's end of a connection: threads block in {@link #read} and {@link #write}, or try {@link #readNow} and
- * {@link #writeNow}. A {@link BlockingStage} moves the bytes. At most {@value #MOST} bytes wait in each direction, plus
+ * {@link #writeNow}. A {@link BlockingStage} moves the bytes. At most {@value #MAX_COUNT} bytes wait in each direction, plus
  * one element. Thread-safe. The lock is no monitor, because a virtual thread that waits in a monitor blocks its carrier
  * thread.
  */
 final class BlockingEnd {
-    static final int MOST = 256 << 10;
+    static final int MAX_COUNT = 256 << 10;
     /** Memory counted for each received piece in addition to its bytes. */
     private static final int PIECE_COST = 256;
 
@@ -143,7 +143,7 @@ final class BlockingEnd {
 
     /** The stage, if it waits and there is room for more; otherwise null. */
     private @Nullable Runnable considerRoom() {
-        if (!stageWaitsForRoom || held() >= MOST / 2) {
+        if (!stageWaitsForRoom || held() >= MAX_COUNT / 2) {
             return null;
         }
         stageWaitsForRoom = false;
@@ -245,7 +245,7 @@ final class BlockingEnd {
         if (outputRefused) {
             throw broken("Broken pipe", failure);
         }
-        return unsentBytes < MOST;
+        return unsentBytes < MAX_COUNT;
     }
 
     private @Nullable Runnable add(ByteString chunk) {
@@ -408,7 +408,7 @@ final class BlockingEnd {
                 receivedBytes += bytes.size();
                 readable.signal();
             }
-            stageWaitsForRoom = held() >= MOST;
+            stageWaitsForRoom = held() >= MAX_COUNT;
         } finally {
             lock.unlock();
         }

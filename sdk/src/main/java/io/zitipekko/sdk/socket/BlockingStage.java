@@ -38,7 +38,7 @@ import org.apache.pekko.util.ByteString;
  */
 final class BlockingStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     /** Longest time after the close in which the connection takes no bytes. */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final Inlet<ByteString> in = Inlet.create("socket.in");
     private final Outlet<ByteString> out = Outlet.create("socket.out");
@@ -47,7 +47,7 @@ final class BlockingStage extends GraphStage<FlowShape<ByteString, ByteString>> 
     private final Duration patience;
 
     BlockingStage(BlockingEnd end) {
-        this(end, PATIENCE);
+        this(end, TIMEOUT);
     }
 
     BlockingStage(BlockingEnd end, Duration patience) {

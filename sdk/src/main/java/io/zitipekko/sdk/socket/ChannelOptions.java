@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** The options of sockets and channels. They keep their values, and only SO_LINGER has an effect in the overlay network. */
 final class ChannelOptions {
     private final Map<SocketOption<?>, Object> values = new ConcurrentHashMap<>(Map.of(
-            StandardSocketOptions.SO_SNDBUF, BlockingEnd.MOST,
-            StandardSocketOptions.SO_RCVBUF, BlockingEnd.MOST,
+            StandardSocketOptions.SO_SNDBUF, BlockingEnd.MAX_COUNT,
+            StandardSocketOptions.SO_RCVBUF, BlockingEnd.MAX_COUNT,
             StandardSocketOptions.SO_KEEPALIVE, true,
             StandardSocketOptions.SO_REUSEADDR, false,
             StandardSocketOptions.TCP_NODELAY, true));

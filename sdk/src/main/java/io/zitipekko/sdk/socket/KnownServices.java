@@ -17,9 +17,9 @@ final class KnownServices {
     /** A list of this age still counts while a controller is asked, so that no dial waits for the answer. */
     private static final long OLD_NANOS = Duration.ofMinutes(5).toNanos();
     /** A name that is unknown may be new, so ask again, but not for each call. */
-    private static final long LEAST_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long MIN_NANOS = Duration.ofSeconds(1).toNanos();
     /** Time that a controller has for its answer before the last list counts. */
-    private static final long PATIENCE_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** @param identity name of the identity */
     record Listed(Intercepts intercepts, String identity) {}
@@ -50,7 +50,7 @@ final class KnownServices {
                 return CompletableFuture.completedStage(known);
             }
             counts = isYoungerThan(OLD_NANOS);
-            left = PATIENCE_NANOS - (asked == null ? 0 : nanoTime.getAsLong() - askedAt);
+            left = TIMEOUT_NANOS - (asked == null ? 0 : nanoTime.getAsLong() - askedAt);
         }
         CompletableFuture<Listed> next = ask();
         if (known == null) {
@@ -64,7 +64,7 @@ final class KnownServices {
     /** A list of the last second. */
     CompletionStage<Listed> latest() {
         synchronized (this) {
-            if (last != null && isYoungerThan(LEAST_NANOS)) {
+            if (last != null && isYoungerThan(MIN_NANOS)) {
                 return CompletableFuture.completedStage(last);
             }
         }
@@ -80,7 +80,7 @@ final class KnownServices {
     }
 
     private boolean isYoungerThan(long nanos) {
-        return nanoTime.getAsLong() - listedAt < (outdated ? Math.min(nanos, LEAST_NANOS) : nanos);
+        return nanoTime.getAsLong() - listedAt < (outdated ? Math.min(nanos, MIN_NANOS) : nanos);
     }
 
     private CompletableFuture<Listed> ask() {

@@ -20,9 +20,9 @@ import org.apache.pekko.util.ByteString;
 @Internal
 public record ChangeSet(long index, long previousIndex, Map<String, Long> services, Map<String, Long> rules) {
     static final long REMOVED = 0;
-    static final int MOST_ENTITIES = 200_000;
+    static final int MAX_ENTITIES = 200_000;
 
-    private static final int LONGEST_ID = 128;
+    private static final int MAX_ID_LENGTH = 128;
     private static final int OP_REMOVED = 2;
 
     /** @throws IllegalArgumentException when the message is malformed or has too many entities */
@@ -43,8 +43,8 @@ public record ChangeSet(long index, long previousIndex, Map<String, Long> servic
                     // A field of a later release.
                 }
             }
-            if (services.size() + rules.size() > MOST_ENTITIES) {
-                throw new IllegalArgumentException("change set with more than " + MOST_ENTITIES + " entities");
+            if (services.size() + rules.size() > MAX_ENTITIES) {
+                throw new IllegalArgumentException("change set with more than " + MAX_ENTITIES + " entities");
             }
         }
         return new ChangeSet(index, previous, services, rules);
@@ -64,7 +64,7 @@ public record ChangeSet(long index, long previousIndex, Map<String, Long> servic
                 continue;
             }
             if (field.number == 2) {
-                if (field.bytes.remaining() > LONGEST_ID) {
+                if (field.bytes.remaining() > MAX_ID_LENGTH) {
                     throw new IllegalArgumentException("id of " + field.bytes.remaining() + " bytes in a change set");
                 }
                 id = StandardCharsets.UTF_8.decode(field.bytes.duplicate()).toString();

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class ControllerDiscovery {
     private static final Duration SPREAD = Duration.ofSeconds(4);
-    private static final Duration LEAST_PAUSE = Duration.ofMillis(250);
+    private static final Duration MIN_PAUSE = Duration.ofMillis(250);
     /** Plus the spread. */
     private static final Duration POLL = Duration.ofSeconds(5);
     /** In addition, while no controller answers, or after the loss of a router that has named them. */
@@ -114,7 +114,7 @@ public final class ControllerDiscovery {
         if (!channels.isClosed()) {
             long number = ++timers;
             soon = differs();
-            Duration pause = (soon ? LEAST_PAUSE : POLL.plus(rest))
+            Duration pause = (soon ? MIN_PAUSE : POLL.plus(rest))
                     .plusMillis(ThreadLocalRandom.current().nextLong(SPREAD.toMillis()));
             timer = system.scheduler().scheduleOnce(pause, () -> awaitTurn(number), system.dispatcher());
         }

@@ -13,7 +13,7 @@ import java.util.Set;
  */
 record Hint(Set<String> services, boolean all, boolean identity, long index) {
     /** With more services, the whole list is read. */
-    static final int MOST_SERVICES = 500;
+    static final int MAX_SERVICES = 500;
 
     /** The index of a hint for which any answer will do. */
     static final long ANY_INDEX = 0;
@@ -24,7 +24,7 @@ record Hint(Set<String> services, boolean all, boolean identity, long index) {
     static final Hint ALL = new Hint(Set.of(), true, true, ANY_INDEX);
 
     Hint {
-        all |= services.size() > MOST_SERVICES;
+        all |= services.size() > MAX_SERVICES;
         services = all ? Set.of() : Set.copyOf(services);
     }
 

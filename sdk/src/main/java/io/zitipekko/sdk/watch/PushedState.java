@@ -25,7 +25,7 @@ final class PushedState {
             changed.removeIf(id -> services.containsKey(id)
                     && services.get(id).equals(pushed.services().get(id)));
         }
-        if (pushed.isComplete() || services.size() + rules.size() > ChangeSet.MOST_ENTITIES) {
+        if (pushed.isComplete() || services.size() + rules.size() > ChangeSet.MAX_ENTITIES) {
             services.clear();
             rules.clear();
         }

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeoutException;
 @Internal
 public record Reachability(SessionKeeper keeper, ServiceCatalog catalog, EdgeChannels channels, Duration probeTimeout) {
     /** For each of the two questions. A user waits for the result. */
-    private static final Duration PATIENCE = Duration.ofSeconds(4);
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
     /** Asks a controller, and then a router. Completes with the reason if one does not serve the identity. Never fails. */
     public CompletionStage<Optional<String>> problem() {
@@ -59,12 +59,12 @@ public record Reachability(SessionKeeper keeper, ServiceCatalog catalog, EdgeCha
     private static <T> CompletionStage<T> inTime(CompletionStage<T> question) {
         return question.thenApply(answer -> answer)
                 .toCompletableFuture()
-                .orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+                .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static String reason(Throwable failure) {
         return ZitiException.unwrapped(failure) instanceof TimeoutException
-                ? RefusalCode.NO_RESPONSE.phrase() + GoDuration.text(PATIENCE) + ": check this machine's network"
+                ? RefusalCode.NO_RESPONSE.phrase() + GoDuration.text(TIMEOUT) + ": check this machine's network"
                 : Explanation.of(failure);
     }
 }

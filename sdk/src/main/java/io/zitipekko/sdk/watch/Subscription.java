@@ -71,7 +71,8 @@ final class Subscription {
         return switch (message.contentType()) {
             case EdgeContentType.SERVICE_CHANGE_SET -> changes(message, index);
             case EdgeContentType.NOTICE -> {
-                String digest = message.body().take(SshVersion.LONGEST_DIGEST).utf8String();
+                String digest =
+                        message.body().take(SshVersion.MAX_DIGEST_LENGTH).utf8String();
                 yield new Notice(
                         index, digest.isEmpty() ? Optional.empty() : Optional.of(new SshVersion(digest, index)));
             }

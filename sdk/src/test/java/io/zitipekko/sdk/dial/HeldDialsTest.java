@@ -259,9 +259,9 @@ class HeldDialsTest {
         assertThat(Stream.generate(() -> dial(Framing.DATAGRAMS).start().toCompletableFuture())
                         .limit(1000)
                         .filter(flow -> !flow.isDone()))
-                .hasSize(HeldDials.MOST / 2);
+                .hasSize(HeldDials.MAX_HELD / 2);
         assertThat(Stream.generate(this::start).limit(1000).filter(dial -> !dial.isDone()))
-                .hasSize(HeldDials.MOST / 2);
+                .hasSize(HeldDials.MAX_HELD / 2);
 
         pass(15_000);
 

@@ -34,7 +34,7 @@ final class SecondOpinionTest {
                             asked.add(controller);
                             return controller.equals(OWN) ? own : CompletableFuture.completedStage(CURRENT);
                         },
-                        SecondOpinion.PATIENCE,
+                        SecondOpinion.TIMEOUT,
                         () -> {
                             searches.incrementAndGet();
                             return found;

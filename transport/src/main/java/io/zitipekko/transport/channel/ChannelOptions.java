@@ -30,19 +30,19 @@ public record ChannelOptions(
     private static final Duration CONNECT = Duration.ofSeconds(5);
 
     /** OpenZiti's SDKs send each write of an application as one message, however long. Routers take this much. */
-    private static final int LONGEST_WRITE = 64 << 20;
+    private static final int MAX_WRITE_LENGTH = 64 << 20;
     /**
      * Limit of links and of SDKs. It is the same everywhere, and has room for further headers: a payload that one router
      * has taken must not end the connections on its way.
      */
-    private static final int LONGEST_PAYLOAD = LONGEST_WRITE + (64 << 10);
+    private static final int MAX_PAYLOAD_LENGTH = MAX_WRITE_LENGTH + (64 << 10);
 
     public static final ChannelOptions CONTROL = new ChannelOptions(
             HELLO, 128 << 20, 64 << 20, Duration.ofSeconds(30), Duration.ofSeconds(60), Duration.ofSeconds(5));
     public static final ChannelOptions LINK = new ChannelOptions(
-            HELLO, LONGEST_PAYLOAD, 4 << 20, Duration.ofSeconds(60), Duration.ofSeconds(120), Duration.ofSeconds(3));
+            HELLO, MAX_PAYLOAD_LENGTH, 4 << 20, Duration.ofSeconds(60), Duration.ofSeconds(120), Duration.ofSeconds(3));
     public static final ChannelOptions EDGE = new ChannelOptions(
-            HELLO, LONGEST_PAYLOAD, 4 << 20, Duration.ofSeconds(60), Duration.ofSeconds(60), Duration.ZERO);
+            HELLO, MAX_PAYLOAD_LENGTH, 4 << 20, Duration.ofSeconds(60), Duration.ofSeconds(60), Duration.ZERO);
 
     /** Options with one time for the connection, TLS and the Hello together. */
     public ChannelOptions(
@@ -83,7 +83,7 @@ public record ChannelOptions(
     public static final ChannelOptions EDGE_LISTENER = new ChannelOptions(
             AWAITED_HELLO,
             (int) Math.max(
-                    16 << 20, Math.min(LONGEST_WRITE, Runtime.getRuntime().maxMemory() / 16)),
+                    16 << 20, Math.min(MAX_WRITE_LENGTH, Runtime.getRuntime().maxMemory() / 16)),
             EDGE.laneBytes,
             EDGE.closeUnresponsive,
             EDGE.firstResponseGrace,

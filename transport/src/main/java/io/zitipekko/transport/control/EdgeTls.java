@@ -14,7 +14,7 @@ public final class EdgeTls {
     public static final String RESPONDS = "identity-responds:";
 
     /** Copies of one identity may run on different software. */
-    private static final int MOST = 8;
+    private static final int MAX_COUNT = 8;
 
     private EdgeTls() {}
 
@@ -23,6 +23,10 @@ public final class EdgeTls {
     }
 
     public static List<NegotiatedTls> read(String answer) {
-        return answer.lines().limit(MOST).map(NegotiatedTls::parse).distinct().toList();
+        return answer.lines()
+                .limit(MAX_COUNT)
+                .map(NegotiatedTls::parse)
+                .distinct()
+                .toList();
     }
 }

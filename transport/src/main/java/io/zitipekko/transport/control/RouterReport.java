@@ -23,9 +23,9 @@ public record RouterReport(
         Map<String, String> unreachable,
         List<String> mistakes) {
     public static final RouterReport NONE = new RouterReport("", false, false, Map.of(), List.of());
-    private static final int MOST_PEERS = 64;
-    private static final int MOST_MISTAKES = 8;
-    private static final int LONGEST_TEXT = 400;
+    private static final int MAX_PEERS = 64;
+    private static final int MAX_MISTAKES = 8;
+    private static final int MAX_TEXT_LENGTH = 400;
 
     public Message toMessage() {
         Headers headers = Headers.builder()
@@ -35,7 +35,7 @@ public record RouterReport(
                 .string(
                         ControlHeader.CONFIG_MISTAKES,
                         mistakes.stream()
-                                .limit(MOST_MISTAKES)
+                                .limit(MAX_MISTAKES)
                                 .map(RouterReport::line)
                                 .collect(Collectors.joining("\n")))
                 .build();
@@ -44,7 +44,7 @@ public record RouterReport(
                 headers,
                 new TreeMap<>(unreachable)
                         .entrySet().stream()
-                                .limit(MOST_PEERS)
+                                .limit(MAX_PEERS)
                                 .map(peer -> line(peer.getKey() + "\t" + peer.getValue()))
                                 .collect(Collectors.joining("\n")));
     }
@@ -58,7 +58,7 @@ public record RouterReport(
                 message.headers().bool(ControlHeader.OVERLOADED),
                 message.bodyText()
                         .lines()
-                        .limit(MOST_PEERS)
+                        .limit(MAX_PEERS)
                         .map(peer -> line(peer).split("\t", 2))
                         .filter(peer -> peer.length == 2)
                         .collect(Collectors.toMap(peer -> peer[0], peer -> peer[1], (first, _) -> first)),
@@ -66,12 +66,12 @@ public record RouterReport(
                         .string(ControlHeader.CONFIG_MISTAKES)
                         .orElse("")
                         .lines()
-                        .limit(MOST_MISTAKES)
+                        .limit(MAX_MISTAKES)
                         .map(RouterReport::line)
                         .toList());
     }
 
     private static String line(String text) {
-        return text.substring(0, Math.min(LONGEST_TEXT, text.length())).replace('\n', ' ');
+        return text.substring(0, Math.min(MAX_TEXT_LENGTH, text.length())).replace('\n', ' ');
     }
 }

@@ -13,7 +13,7 @@ public final class SilentIdentity {
     /** A varint: the milliseconds since the last contact. */
     private static final int FIELD = 50_001;
 
-    private static final long LONGEST = Duration.ofDays(1).toMillis();
+    private static final long MAX_LENGTH = Duration.ofDays(1).toMillis();
 
     private SilentIdentity() {}
 
@@ -31,6 +31,6 @@ public final class SilentIdentity {
     public static Optional<Duration> of(IdentityConnectEvents event) {
         return event.getUnknownFields().getField(FIELD).getVarintList().stream()
                 .findFirst()
-                .map(millis -> Duration.ofMillis(Math.max(0, Math.min(LONGEST, millis))));
+                .map(millis -> Duration.ofMillis(Math.max(0, Math.min(MAX_LENGTH, millis))));
     }
 }

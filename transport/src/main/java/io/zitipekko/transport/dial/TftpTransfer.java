@@ -21,7 +21,7 @@ final class TftpTransfer {
     private static final int OPTIONS_ACCEPTED = 6;
 
     /** The limit of RFC 2347. */
-    private static final int LONGEST_REQUEST = 512;
+    private static final int MAX_REQUEST_LENGTH = 512;
 
     private static final Pattern FILE_AND_MODE = Pattern.compile("[^\\x00]+\\x00(?i:octet|netascii)\\x00");
 
@@ -41,7 +41,7 @@ final class TftpTransfer {
     static boolean isRequest(ByteString data) {
         return (opcode(data) == READ || opcode(data) == WRITE)
                 && FILE_AND_MODE
-                        .matcher(data.slice(2, LONGEST_REQUEST).decodeString(StandardCharsets.ISO_8859_1))
+                        .matcher(data.slice(2, MAX_REQUEST_LENGTH).decodeString(StandardCharsets.ISO_8859_1))
                         .lookingAt();
     }
 

@@ -21,8 +21,8 @@ final class UdpServer {
     /** A later refusal means that the server has stopped. It has received the first datagrams, so none is repeated. */
     private static final Duration REFUSES_WITHIN = Duration.ofSeconds(3);
 
-    private static final int MOST_KEPT = 32;
-    private static final int MOST_KEPT_BYTES = 64 << 10;
+    private static final int MAX_KEPT = 32;
+    private static final int MAX_KEPT_BYTES = 64 << 10;
 
     private final List<InetSocketAddress> addresses;
     private final List<ByteString> kept = new ArrayList<>();
@@ -70,7 +70,7 @@ final class UdpServer {
         if (kept.isEmpty()) {
             firstSent = System.nanoTime();
         }
-        if (isOnTrial() && kept.size() < MOST_KEPT && keptBytes + data.size() <= MOST_KEPT_BYTES) {
+        if (isOnTrial() && kept.size() < MAX_KEPT && keptBytes + data.size() <= MAX_KEPT_BYTES) {
             kept.add(data);
             keptBytes += data.size();
         }

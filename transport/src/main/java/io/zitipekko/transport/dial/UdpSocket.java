@@ -65,7 +65,7 @@ public final class UdpSocket
                 FlowShape<Datagram, Datagram>, CompletionStage<UdpSocket.Bound>> {
     private static final Logger LOG = LoggerFactory.getLogger(UdpSocket.class);
 
-    private static final int MOST_WAITING = 256 << 10;
+    private static final int MAX_WAITING = 256 << 10;
     private static final int MAX_GATHERED = 64 << 10;
     /** Memory that a datagram needs beside its data. */
     private static final int OVERHEAD = 256;
@@ -400,7 +400,7 @@ public final class UdpSocket
                 boolean first = arrived.isEmpty();
                 for (Datagram datagram : batch) {
                     int size = datagram.data().size() + OVERHEAD;
-                    if (waiting + size <= MOST_WAITING) {
+                    if (waiting + size <= MAX_WAITING) {
                         waiting += size;
                         arrived.add(datagram);
                     }

@@ -23,7 +23,7 @@ import org.apache.pekko.stream.javadsl.Source;
 final class WildcardUdpSocket {
 
     /** More wait in the system's buffer, until that is full. */
-    private static final int MOST_WAITING = 64;
+    private static final int MAX_WAITING = 64;
 
     private static final long PAUSE_NANOS = 200_000;
 
@@ -46,7 +46,7 @@ final class WildcardUdpSocket {
             WildcardUdpSocket opened = new WildcardUdpSocket(wanted);
             return Flow.fromSinkAndSourceCoupledMat(
                     Sink.<Datagram>foreach(opened::send),
-                    Source.<Datagram>queue(MOST_WAITING).watchTermination(Keep.both()),
+                    Source.<Datagram>queue(MAX_WAITING).watchTermination(Keep.both()),
                     (_, arrived) -> CompletableFuture.completedFuture(opened.start(arrived.first(), arrived.second())));
         } catch (IOException e) {
             return UdpSocket.failed(UdpSocket.cannotOpen(wanted, e));

@@ -29,7 +29,7 @@ import scala.util.control.NonFatal;
  */
 public final class TicklessScheduler extends AbstractScheduler implements Closeable {
     /** 146 years. Longer delays would overflow. */
-    private static final long LONGEST_NANOS = Long.MAX_VALUE / 2;
+    private static final long MAX_NANOS = Long.MAX_VALUE / 2;
 
     private final long origin = System.nanoTime();
     private final long tickNanos;
@@ -171,7 +171,7 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
     }
 
     private static long nanos(FiniteDuration delay) {
-        return Math.min(delay.toNanos(), LONGEST_NANOS);
+        return Math.min(delay.toNanos(), MAX_NANOS);
     }
 
     private static FiniteDuration positive(FiniteDuration interval) {

@@ -18,7 +18,7 @@ public record RootPins(List<String> digests) {
     /** Starts the pins in a network's URL. */
     public static final String FRAGMENT = "#ca=";
 
-    private static final int MOST = 4;
+    private static final int MAX_COUNT = 4;
 
     public RootPins {
         digests = List.copyOf(digests);
@@ -26,7 +26,7 @@ public record RootPins(List<String> digests) {
 
     public static RootPins of(List<X509Certificate> roots) {
         return new RootPins(
-                roots.size() > MOST
+                roots.size() > MAX_COUNT
                         ? List.of()
                         : roots.stream().map(RootPins::digest).toList());
     }

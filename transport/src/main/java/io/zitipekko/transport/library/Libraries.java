@@ -31,7 +31,7 @@ public final class Libraries {
             new Library("SLF4J", "slf4j", "org.slf4j.Logger", "1.7.36"));
 
     private static final Pattern JAR = Pattern.compile("([^/]*-(\\d{1,6}(?:\\.\\d{1,6})+)[^/]*\\.jar)!");
-    private static final int MOST_CAUSES = 20;
+    private static final int MAX_CAUSES = 20;
 
     private Libraries() {}
 
@@ -50,7 +50,7 @@ public final class Libraries {
     /** OkHttp reports an error as a suppressed exception. */
     private static Optional<Throwable> linkage(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MOST_CAUSES)
+                .limit(MAX_CAUSES)
                 .flatMap(cause -> Stream.concat(Stream.of(cause), Stream.of(cause.getSuppressed())))
                 .filter(LinkageError.class::isInstance)
                 .findFirst();

@@ -84,7 +84,7 @@ public final class Backlog extends GraphStage<FlowShape<ByteString, ByteString>>
         }
 
         private void pass(ByteString element) {
-            if (element.size() > SharedMemory.LEAST_SHARE && memory.isExhausted()) {
+            if (element.size() > SharedMemory.MIN_SHARE && memory.isExhausted()) {
                 failStage(new IOException("the buffers of this process are full (a larger heap raises their limit)"));
                 return;
             }

@@ -18,7 +18,7 @@ public final class SharedMemory {
     private static final long NO_LIMIT = Long.MAX_VALUE;
 
     /** Enough for a keystroke or a short reply. */
-    public static final int LEAST_SHARE = 4 << 10;
+    public static final int MIN_SHARE = 4 << 10;
     /** Enough for a usable rate. */
     private static final int FAIR_SHARE = 64 << 10;
 
@@ -67,7 +67,7 @@ public final class SharedMemory {
      */
     public long share() {
 
-        return Math.max(allowance(), Math.max(LEAST_SHARE, Math.min(FAIR_SHARE, overdraft() / OF_OVERDRAFT)));
+        return Math.max(allowance(), Math.max(MIN_SHARE, Math.min(FAIR_SHARE, overdraft() / OF_OVERDRAFT)));
     }
 
     /** Bytes that nobody uses, never negative. */

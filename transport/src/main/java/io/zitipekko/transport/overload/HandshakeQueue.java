@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class HandshakeQueue {
     /** Less than the shortest timeout of the SDKs, so that a client learns why it has failed. */
-    public static final Duration LONGEST_WAIT = Duration.ofSeconds(4);
+    public static final Duration MAX_WAIT = Duration.ofSeconds(4);
 
     /**
      * If an address's oldest hello has waited this long, not all will get in, and its newest goes first. That peer has the
@@ -104,7 +104,7 @@ public final class HandshakeQueue {
      * @return the nanoseconds until the next call is due; empty if nobody waits
      */
     public OptionalLong advance(long now) {
-        while (!entries.isEmpty() && now - oldest().since() >= LONGEST_WAIT.toNanos()) {
+        while (!entries.isEmpty() && now - oldest().since() >= MAX_WAIT.toNanos()) {
             turnAway(oldest());
         }
         stalled &= now - searchedAt < HandshakeRate.TICK;

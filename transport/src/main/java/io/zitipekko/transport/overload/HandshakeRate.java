@@ -29,13 +29,13 @@ public final class HandshakeRate {
 
     private static final long SLOW_START_AFTER = TimeUnit.SECONDS.toNanos(2);
     /** Per second. Whatever else keeps a node busy, it must not shut everybody out. A cold JVM may not manage more. */
-    private static final double LEAST = 2;
+    private static final double MIN_RATE = 2;
     /** So that the rate recovers soon after a long delay. */
-    private static final double LEAST_BASE = 10;
+    private static final double MIN_BASE = 10;
 
     private static final double FIRST_PER_PROCESSOR = 50;
     private static final double BURST_SECONDS = 0.3;
-    private static final double LEAST_BURST = 8;
+    private static final double MIN_BURST = 8;
     /** A few handshakes are not worth a probe. */
     private static final int HANDSHAKES_PER_PROBE = 4;
     /** An older measurement says nothing about the present. */
@@ -122,12 +122,12 @@ public final class HandshakeRate {
         if (limiting || delay > TARGET) {
             boolean idle = delay < TARGET / 4 && now - aboveTargetAt >= SLOW_START_AFTER;
             double growth = idle ? SLOW_START_GAIN : INTEGRAL_GAIN * (TARGET - delay);
-            base = Math.max(LEAST_BASE, base * Math.exp(growth * Math.min(now - updatedAt, 2 * TICK) / 1e9));
+            base = Math.max(MIN_BASE, base * Math.exp(growth * Math.min(now - updatedAt, 2 * TICK) / 1e9));
         }
-        perSecond = Math.max(LEAST, base * Math.exp(-PROPORTIONAL_GAIN * delay));
+        perSecond = Math.max(MIN_RATE, base * Math.exp(-PROPORTIONAL_GAIN * delay));
     }
 
     private double burst() {
-        return Math.max(LEAST_BURST, perSecond * BURST_SECONDS);
+        return Math.max(MIN_BURST, perSecond * BURST_SECONDS);
     }
 }

@@ -23,8 +23,8 @@ final class RedialQueue {
     private static final long SLOW = 500_000_000L;
 
     private static final long FIRST_PAUSE = 50_000_000L;
-    private static final long LONGEST_PAUSE = 750_000_000L;
-    private static final long LONGEST_PAUSE_WHEN_BUSY = 8_000_000_000L;
+    private static final long MAX_PAUSE = 750_000_000L;
+    private static final long MAX_PAUSE_WHEN_BUSY = 8_000_000_000L;
     /** With very many absent hosts, all queues together dial at most this often. */
     private static final long PAUSE_PER_QUEUE = 20_000_000L;
     /** A router that has just started, or lacks the device's posture, refuses for a moment what the policies allow. */
@@ -157,7 +157,7 @@ final class RedialQueue {
             } else if (outcome != Outcome.SKIPPED) {
                 answers = false;
                 deniedSince = outcome == Outcome.DENIED ? Math.min(deniedSince, now) : NEVER;
-                slowDown(now, outcome == Outcome.TURNED_AWAY ? LONGEST_PAUSE_WHEN_BUSY : LONGEST_PAUSE);
+                slowDown(now, outcome == Outcome.TURNED_AWAY ? MAX_PAUSE_WHEN_BUSY : MAX_PAUSE);
             }
             if (deniedSince != NEVER && now - deniedSince >= DENIED_FOR_GOOD) {
                 denied = List.copyOf(ready);

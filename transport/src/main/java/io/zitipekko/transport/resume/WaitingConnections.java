@@ -29,7 +29,7 @@ public final class WaitingConnections {
     /** The timeout of tunnelers and routers. */
     public static final Duration USUAL_TIMEOUT = Duration.ofMinutes(5);
 
-    private static final Duration LONGEST_TIMEOUT = Duration.ofHours(24);
+    private static final Duration MAX_TIMEOUT = Duration.ofHours(24);
     private static final long TICK = 250_000_000L;
     /** A proxy or a NAT may close the channel of a process that lives. Such a process resumes within this time. */
     private static final long AFTER_HANG_UP = 3_000_000_000L;
@@ -79,7 +79,7 @@ public final class WaitingConnections {
 
     /** @throws IllegalArgumentException when the timeout is out of range */
     public static Duration checked(Duration timeout) {
-        if (!timeout.isZero() && (timeout.toSeconds() < 1 || timeout.compareTo(LONGEST_TIMEOUT) > 0)) {
+        if (!timeout.isZero() && (timeout.toSeconds() < 1 || timeout.compareTo(MAX_TIMEOUT) > 0)) {
             throw new IllegalArgumentException(GoDuration.text(timeout) + " (expected: 1s to 24h, or 0 for none)");
         }
         return timeout;

@@ -20,8 +20,8 @@ public final class SshNames {
     private static final Pattern USER = Pattern.compile("(?=.{1,128}$)\\w[\\w.-]*+(?:[@+\\\\]\\w[\\w.-]*+)?");
 
     private static final Pattern NAME = Pattern.compile("(?:[a-z0-9][a-z0-9_-]{0,62}\\.){1,8}ziti");
-    private static final int LONGEST_LABEL = 63;
-    private static final int LONGEST_ESCAPED = 200;
+    private static final int MAX_LABEL_LENGTH = 63;
+    private static final int MAX_ESCAPED_LENGTH = 200;
 
     private SshNames() {}
 
@@ -75,13 +75,15 @@ public final class SshNames {
         String plain = identity.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
         String label = plain.replaceAll("^-|-$", "");
         if (!label.isEmpty()
-                && label.length() <= LONGEST_LABEL
+                && label.length() <= MAX_LABEL_LENGTH
                 && identity.chars().allMatch(each -> each < 0x80)) {
             return label;
         }
         // What is lost here may be all that tells two machines apart.
         String hash = "-" + HexFormat.of().toHexDigits(identity.hashCode());
-        return (label.isEmpty() ? "host" : label.substring(0, Math.min(label.length(), LONGEST_LABEL - hash.length())))
+        return (label.isEmpty()
+                        ? "host"
+                        : label.substring(0, Math.min(label.length(), MAX_LABEL_LENGTH - hash.length())))
                 + hash;
     }
 
@@ -89,7 +91,7 @@ public final class SshNames {
     public static String escaped(String text) {
         StringBuilder word = new StringBuilder();
         for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
-            if (word.length() >= LONGEST_ESCAPED) {
+            if (word.length() >= MAX_ESCAPED_LENGTH) {
                 return word + "...";
             }
             boolean plain =

@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 /** A well-formed public key of SSH. Its {@linkplain #toString text} has no options and no comment, so it is safe in OpenSSH's files. */
 public final class SshPublicKey {
     /** Of a text with one key. An RSA key of 16,384 bits has 2,800 characters. */
-    public static final int LONGEST = 4096;
+    public static final int MAX_LENGTH = 4096;
 
     private static final String RSA = "ssh-rsa";
-    private static final int LEAST_RSA_BITS = 2048;
+    private static final int MIN_RSA_BITS = 2048;
     /** The number of fields in a key of each type (RFC 4253, RFC 5656, RFC 8709 and OpenSSH's PROTOCOL.u2f). */
     private static final Map<String, Integer> FIELDS = Map.of(
             "ssh-ed25519",
@@ -63,7 +63,7 @@ public final class SshPublicKey {
             throw new IllegalArgumentException(
                     "this is a private key: keep it secret, and use the file that ends in .pub");
         }
-        List<String> words = text.length() > LONGEST
+        List<String> words = text.length() > MAX_LENGTH
                 ? List.of()
                 : List.of(text.replace('\ufeff', ' ').strip().split("[\\s\u00a0]+", -1));
         int first = IntStream.range(0, words.size())
@@ -123,10 +123,10 @@ public final class SshPublicKey {
         if (FIELDS.getOrDefault(type, -1) != fields.size()) {
             return Optional.empty();
         }
-        int bits = type.equals(RSA) ? new BigInteger(1, fields.get(2)).bitLength() : LEAST_RSA_BITS;
-        if (bits < LEAST_RSA_BITS) {
-            throw new IllegalArgumentException("this RSA key has " + bits + " bits (expected: at least "
-                    + LEAST_RSA_BITS + "): create another with ssh-keygen");
+        int bits = type.equals(RSA) ? new BigInteger(1, fields.get(2)).bitLength() : MIN_RSA_BITS;
+        if (bits < MIN_RSA_BITS) {
+            throw new IllegalArgumentException("this RSA key has " + bits + " bits (expected: at least " + MIN_RSA_BITS
+                    + "): create another with ssh-keygen");
         }
         return Optional.of(new SshPublicKey(type, blob, ""));
     }

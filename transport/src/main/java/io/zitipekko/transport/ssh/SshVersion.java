@@ -8,7 +8,7 @@ package io.zitipekko.transport.ssh;
  *     change of the identity, whose attributes decide what it may ask for
  */
 public record SshVersion(String digest, long index) {
-    public static final int LONGEST_DIGEST = 64;
+    public static final int MAX_DIGEST_LENGTH = 64;
 
     /** Whether a list of this version has all that a router has announced. */
     public boolean includes(SshVersion announced) {

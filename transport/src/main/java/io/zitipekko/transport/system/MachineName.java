@@ -9,7 +9,7 @@ import java.nio.file.Path;
 /** This machine's host name. The JDK would also look it up in DNS, which may take seconds or fail. */
 public final class MachineName {
     /** Controllers refuse a login with a longer one. */
-    private static final int LONGEST = 255;
+    private static final int MAX_LENGTH = 255;
 
     private MachineName() {}
 
@@ -21,7 +21,7 @@ public final class MachineName {
         try (InputStream name = OperatingSystem.isLinux()
                 ? Files.newInputStream(Path.of("/proc/sys/kernel/hostname"))
                 : new ProcessBuilder("/bin/hostname").start().getInputStream()) {
-            return new String(name.readNBytes(LONGEST), StandardCharsets.UTF_8).strip();
+            return new String(name.readNBytes(MAX_LENGTH), StandardCharsets.UTF_8).strip();
         } catch (IOException | SecurityException hidden) {
             return "";
         }

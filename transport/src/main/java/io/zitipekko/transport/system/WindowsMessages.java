@@ -13,7 +13,7 @@ final class WindowsMessages {
     private static final int IGNORE_INSERTS = 0x200;
     private static final int OF_THE_USER = 0;
     private static final int US_ENGLISH = 0x409;
-    private static final int LONGEST = 512;
+    private static final int MAX_LENGTH = 512;
 
     private WindowsMessages() {}
 
@@ -40,9 +40,10 @@ final class WindowsMessages {
 
     /** Empty if Windows has none in this language. The JDK drops the period at the end too. */
     private static String text(Function format, int code, int language) {
-        char[] text = new char[LONGEST];
+        char[] text = new char[MAX_LENGTH];
         int length = format.invokeInt(
-                new Object[] {FROM_SYSTEM | IGNORE_INSERTS, Pointer.NULL, code, language, text, LONGEST, Pointer.NULL});
+                new Object[] {FROM_SYSTEM | IGNORE_INSERTS, Pointer.NULL, code, language, text, MAX_LENGTH, Pointer.NULL
+                });
         return new String(text, 0, length).strip().replaceFirst("\\.$", "");
     }
 }

@@ -8,7 +8,7 @@ public final class KeptConnections {
     public static final String HEADER = "ziti-keep-connection";
 
     /** Both ends close such a connection after this time without a request. */
-    public static final Duration LONGEST_IDLE = Duration.ofHours(2);
+    public static final Duration MAX_IDLE_TIME = Duration.ofHours(2);
 
     private KeptConnections() {}
 }

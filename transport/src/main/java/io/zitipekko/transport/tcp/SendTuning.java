@@ -36,8 +36,8 @@ public final class SendTuning {
     /** Commands and idle channels write less, and so never load native code for this. */
     private static final int BULK_FROM = 32 << 10;
 
-    private static final int LEAST_UNSENT = 16 << 10;
-    private static final int MOST_UNSENT = 16 << 20;
+    private static final int MIN_UNSENT = 16 << 10;
+    private static final int MAX_UNSENT = 16 << 20;
     private static final int UNSENT_MILLIS = 10;
     private static final long ADJUST_NANOS = 50_000_000;
 
@@ -62,7 +62,7 @@ public final class SendTuning {
     private boolean chosen;
     private long written;
     private long adjustedAt;
-    private int unsentLimit = MOST_UNSENT;
+    private int unsentLimit = MAX_UNSENT;
 
     SendTuning(SocketChannel channel, Config config) {
         this.channel = channel;
@@ -110,7 +110,7 @@ public final class SendTuning {
             // The rate of our own writes would not do: a limit that is too low would lower it further.
             long rate = tcp.pacingRate();
             if (rate > 0) {
-                unsentLimit = (int) Math.max(LEAST_UNSENT, Math.min(MOST_UNSENT, rate / 1000 * UNSENT_MILLIS));
+                unsentLimit = (int) Math.max(MIN_UNSENT, Math.min(MAX_UNSENT, rate / 1000 * UNSENT_MILLIS));
                 LibC.option(descriptor, LibC.TCP, LibC.TCP_NOTSENT_LOWAT, unsentLimit);
             }
             return true;

@@ -10,9 +10,9 @@ import java.util.Locale;
  * name, or they are its first label, as {@code shop} is of {@code shop.ziti}.
  */
 public final class SimilarNames {
-    private static final int MOST = 3;
+    private static final int MAX_COUNT = 3;
     /** Longest name that is compared, because the work grows with the square of the length. */
-    private static final int LONGEST = 200;
+    private static final int MAX_LENGTH = 200;
 
     private record Candidate(String name, int distance) {}
 
@@ -20,18 +20,18 @@ public final class SimilarNames {
 
     public static List<String> of(String wanted, Collection<String> known) {
         String text = wanted.toLowerCase(Locale.ROOT);
-        if (text.length() > LONGEST) {
+        if (text.length() > MAX_LENGTH) {
             return List.of();
         }
         return known.stream()
-                .filter(name -> name.length() <= LONGEST)
+                .filter(name -> name.length() <= MAX_LENGTH)
                 .distinct()
                 .map(name -> new Candidate(name, distance(text, name.toLowerCase(Locale.ROOT))))
                 .filter(candidate -> candidate.distance() <= Math.max(1, text.length() / 3)
                         || candidate.name().toLowerCase(Locale.ROOT).startsWith(text)
                         || text.startsWith(candidate.name().toLowerCase(Locale.ROOT) + "."))
                 .sorted(Comparator.comparingInt(Candidate::distance).thenComparing(Candidate::name))
-                .limit(MOST)
+                .limit(MAX_COUNT)
                 .map(Candidate::name)
                 .toList();
     }

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  * another one.
  */
 public final class Background {
-    static final int MOST_THREADS = 64;
-    static final int MOST_WAITING = 20_000;
+    static final int MAX_THREADS = 64;
+    static final int MAX_WAITING = 20_000;
 
     private static final AtomicInteger WAITING = new AtomicInteger();
     private static final AtomicBoolean REFUSING = new AtomicBoolean();
@@ -43,7 +43,7 @@ public final class Background {
 
     /** Takes a task that could also come later. Such tasks leave half of the room to the others. */
     static boolean offer(Runnable task) {
-        if (WAITING.get() >= MOST_WAITING / 2) {
+        if (WAITING.get() >= MAX_WAITING / 2) {
             return false;
         }
         try {
@@ -59,7 +59,7 @@ public final class Background {
         Handover waiting = new Handover();
         return new ThreadPoolExecutor(
                 0,
-                MOST_THREADS,
+                MAX_THREADS,
                 10,
                 TimeUnit.SECONDS,
                 waiting,
@@ -72,9 +72,9 @@ public final class Background {
     }
 
     private static Runnable counted(Runnable task) {
-        if (WAITING.incrementAndGet() > MOST_WAITING) {
+        if (WAITING.incrementAndGet() > MAX_WAITING) {
             WAITING.decrementAndGet();
-            String reason = "this process is overloaded: " + MOST_WAITING + " tasks wait for its " + MOST_THREADS
+            String reason = "this process is overloaded: " + MAX_WAITING + " tasks wait for its " + MAX_THREADS
                     + " background threads, so further ones are refused. Check whether a disk hangs";
             // A future turns the exception into its result, which nobody may read.
             if (REFUSING.compareAndSet(false, true)) {

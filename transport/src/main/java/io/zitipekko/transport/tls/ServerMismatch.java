@@ -23,7 +23,7 @@ public enum ServerMismatch {
     /** A node has answered, but with other keys. */
     OTHER_NETWORK;
 
-    private static final int MOST_CAUSES = 10;
+    private static final int MAX_CAUSES = 10;
 
     /** A handshake has failed for this reason. */
     public static final class Refusal extends CertificateException {
@@ -40,7 +40,7 @@ public enum ServerMismatch {
 
         public static Optional<Refusal> in(Throwable failure) {
             return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                    .limit(MOST_CAUSES)
+                    .limit(MAX_CAUSES)
                     .filter(Refusal.class::isInstance)
                     .map(Refusal.class::cast)
                     .findFirst();

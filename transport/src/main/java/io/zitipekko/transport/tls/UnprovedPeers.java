@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * nothing could end the process.
  */
 public final class UnprovedPeers {
-    private static final int FEWEST = 256;
+    private static final int MIN_COUNT = 256;
     private static final long BYTES = 96 << 10;
 
     private final int most;
@@ -22,7 +22,7 @@ public final class UnprovedPeers {
     /** They may take an eighth of the heap. */
     public UnprovedPeers() {
         this((int) Math.max(
-                FEWEST, Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 8 / BYTES)));
+                MIN_COUNT, Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 8 / BYTES)));
     }
 
     /** @param most the number of connections */

@@ -19,7 +19,7 @@ final class DialerSessions {
     /** Further first dials of a service wait for one of these, so that a burst does not become as many handshakes. */
     private static final int FIRST_DIALS = 4;
 
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(2);
 
     private static final class OfService {
         /** The sessions of its hosts, the last used one first. */
@@ -46,7 +46,7 @@ final class DialerSessions {
         known.sessions.removeIf(id -> !sessions.containsKey(id));
         return !known.sessions.isEmpty() || known.classic || known.firstDials++ < FIRST_DIALS
                 ? CompletableFuture.completedStage(null)
-                : known.answered.copy().completeOnTimeout(null, LONGEST_WAIT.toNanos(), TimeUnit.NANOSECONDS);
+                : known.answered.copy().completeOnTimeout(null, MAX_WAIT.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /** Those of the service's known hosts, or else the latest ones: a host often has many services. */

@@ -21,7 +21,7 @@ final class PeerChecks {
     /** The same for the answer that a peer needs no proof. It must end soon after the service has come to require one. */
     static final Duration EXCUSE_VALID = Duration.ofSeconds(2);
     /** How long a connection that need not be verified waits for a controller. */
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration UNVERIFIED_TIMEOUT = Duration.ofSeconds(2);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int CAPACITY = 4096;
@@ -48,7 +48,7 @@ final class PeerChecks {
      */
     CompletionStage<Optional<VerifiedPeer>> check(PeerQuery query, boolean required) {
         String role = query.hosts() ? "host" : "dialer";
-        return answer(query, required ? TIMEOUT : PATIENCE).handle((peer, failure) -> {
+        return answer(query, required ? TIMEOUT : UNVERIFIED_TIMEOUT).handle((peer, failure) -> {
             if (failure == null && peer.isEmpty()) {
                 throw new VerificationException("verification failed: the " + role
                         + "'s " + RefusalCode.NO_SUCH_IDENTITY.phrase() + (query.hosts() ? "bind" : "dial")

@@ -15,11 +15,11 @@ final class ClientFrames {
     static final int PING = 9;
     static final int PONG = 10;
 
-    private static final int LONGEST_HEADER = 14;
-    private static final int LONGEST_CONTROL = 125;
+    private static final int MAX_HEADER_LENGTH = 14;
+    private static final int MAX_CONTROL_LENGTH = 125;
 
     private final BiConsumer<Integer, byte[]> controls;
-    private final byte[] header = new byte[LONGEST_HEADER];
+    private final byte[] header = new byte[MAX_HEADER_LENGTH];
     private int headerLength;
     private int maskAt;
     private int opcode;
@@ -105,7 +105,7 @@ final class ClientFrames {
             throw new WebSocketException("a frame has a negative length");
         }
         if (opcode >= CLOSE) {
-            if (!last || left > LONGEST_CONTROL || opcode > PONG) {
+            if (!last || left > MAX_CONTROL_LENGTH || opcode > PONG) {
                 throw new WebSocketException("a control frame of type " + opcode + " and length " + left);
             }
             control = new byte[(int) left];
@@ -134,7 +134,7 @@ final class ClientFrames {
     static ByteString frame(int opcode, ByteString content) {
         int length = content.size();
         byte[] head;
-        if (length <= LONGEST_CONTROL) {
+        if (length <= MAX_CONTROL_LENGTH) {
             head = new byte[] {0, (byte) length};
         } else if (length <= 0xffff) {
             head = new byte[] {0, 126, (byte) (length >> 8), (byte) length};

@@ -1,5 +1,4 @@
 package io.zitipekko.transport.websocket;
-import java.util.Optional;
 
 import io.zitipekko.transport.http.BadMessageException;
 import io.zitipekko.transport.http.HttpHead;
@@ -7,12 +6,13 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import java.util.Optional;
 import org.apache.pekko.util.ByteString;
 
 /** Reads the HTTP request that opens a websocket, and answers it (RFC 6455 section 4.2). */
 final class UpgradeRequest {
     /** More than any browser sends with its cookies. */
-    static final int LONGEST = 16 << 10;
+    static final int MAX_LENGTH = 16 << 10;
 
     private static final String PATH = "/ws";
     private static final String KEY_SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
@@ -24,7 +24,7 @@ final class UpgradeRequest {
      */
     record Answer(boolean accepted, ByteString bytes, ByteString rest) {}
 
-    private final HttpHead head = HttpHead.ofRequest(LONGEST);
+    private final HttpHead head = HttpHead.ofRequest(MAX_LENGTH);
 
     /** Empty until the request is complete. */
     Optional<Answer> read(ByteString bytes) {
@@ -35,7 +35,7 @@ final class UpgradeRequest {
             return Optional.of(refuse(
                     e.status,
                     e.status.equals(BadMessageException.TOO_LARGE)
-                            ? "The headers are longer than " + LONGEST + " bytes"
+                            ? "The headers are longer than " + MAX_LENGTH + " bytes"
                             : "This is not an HTTP request"));
         }
     }

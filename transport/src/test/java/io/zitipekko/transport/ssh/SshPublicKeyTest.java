@@ -58,7 +58,7 @@ class SshPublicKeyTest {
                 arguments(ED25519 + " a\n" + ECDSA, "several keys"),
                 arguments(SHORT_RSA, "1024 bits"),
                 arguments(ED25519.substring(0, ED25519.length() - 4), "no whole public key"),
-                arguments(ED25519 + " " + "x".repeat(SshPublicKey.LONGEST), "no whole public key"),
+                arguments(ED25519 + " " + "x".repeat(SshPublicKey.MAX_LENGTH), "no whole public key"),
                 arguments("hunter2", "no whole public key"),
                 arguments("", "no whole public key"));
     }

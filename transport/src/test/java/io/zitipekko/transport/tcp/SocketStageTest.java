@@ -120,7 +120,7 @@ class SocketStageTest {
     void withLittleMemoryItReadsShortElementsAndLosesNothing() throws Exception {
         ByteString sent = HUGE.take(1 << 20);
         AtomicLong longest = new AtomicLong();
-        within(SharedMemory.of(SharedMemory.LEAST_SHARE * 64))
+        within(SharedMemory.of(SharedMemory.MIN_SHARE * 64))
                 .join(Flow.of(ByteString.class).map(read -> {
                     longest.accumulateAndGet(read.size(), Math::max);
                     return read;

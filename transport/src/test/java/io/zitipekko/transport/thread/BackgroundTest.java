@@ -39,8 +39,8 @@ final class BackgroundTest {
 
     @Test
     void aTaskBeyondTheLastThreadWaitsForOne() throws Exception {
-        CountDownLatch running = new CountDownLatch(Background.MOST_THREADS);
-        for (int i = 0; i < Background.MOST_THREADS; i++) {
+        CountDownLatch running = new CountDownLatch(Background.MAX_THREADS);
+        for (int i = 0; i < Background.MAX_THREADS; i++) {
             Background.THREADS.execute(() -> {
                 running.countDown();
                 blocked.acquireUninterruptibly();
@@ -58,16 +58,16 @@ final class BackgroundTest {
 
     @Test
     void aFullPoolRefusesATaskAndLosesNeitherAnAcceptedOneNorATimer() throws InterruptedException {
-        CountDownLatch running = new CountDownLatch(Background.MOST_THREADS);
-        for (int i = 0; i < Background.MOST_THREADS; i++) {
+        CountDownLatch running = new CountDownLatch(Background.MAX_THREADS);
+        for (int i = 0; i < Background.MAX_THREADS; i++) {
             Background.THREADS.execute(() -> {
                 running.countDown();
                 blocked.acquireUninterruptibly();
             });
         }
         assertTrue(running.await(10, TimeUnit.SECONDS));
-        CountDownLatch accepted = new CountDownLatch(Background.MOST_WAITING);
-        for (int i = 0; i < Background.MOST_WAITING; i++) {
+        CountDownLatch accepted = new CountDownLatch(Background.MAX_WAITING);
+        for (int i = 0; i < Background.MAX_WAITING; i++) {
             Background.THREADS.execute(accepted::countDown);
         }
         CountDownLatch fired = new CountDownLatch(1);
@@ -76,7 +76,7 @@ final class BackgroundTest {
         Background.after(Duration.ZERO).execute(fired::countDown);
 
         assertFalse(fired.await(100, TimeUnit.MILLISECONDS));
-        blocked.release(Background.MOST_THREADS);
+        blocked.release(Background.MAX_THREADS);
         assertTrue(accepted.await(10, TimeUnit.SECONDS));
         assertTrue(fired.await(10, TimeUnit.SECONDS));
     }

@@ -215,7 +215,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
                 recorded.watch(
                         () -> fabric.directory().knownCircuits().changes().keySet());
             }
-            Shares shares = new Shares(history, cluster, ClusterHistory.PATIENCE, system.executionContext());
+            Shares shares = new Shares(history, cluster, ClusterHistory.TIMEOUT, system.executionContext());
             Optional<Custody> custody = history instanceof Custody own ? Optional.of(own) : Optional.empty();
             custody.ifPresent(
                     own -> getContext().spawn(AuditCopier.create(own, shares, model, cluster, clock), "audit-copier"));

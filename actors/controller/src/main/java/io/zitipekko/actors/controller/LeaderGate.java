@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
  */
 public final class LeaderGate implements Model {
     /** A longer time between two looks means that this process was paused. It could elect nobody then, so that does not count. */
-    private static final Duration LONGEST_STEP = Duration.ofMillis(1500);
+    private static final Duration STEP_TIMEOUT = Duration.ofMillis(1500);
 
     private final Model model;
     private final ControllerCluster cluster;
@@ -56,7 +56,7 @@ public final class LeaderGate implements Model {
 
     private synchronized Duration leaderless(boolean led) {
         long now = nanos.getAsLong();
-        leaderless = led ? Duration.ZERO : leaderless.plusNanos(Math.min(now - lastLook, LONGEST_STEP.toNanos()));
+        leaderless = led ? Duration.ZERO : leaderless.plusNanos(Math.min(now - lastLook, STEP_TIMEOUT.toNanos()));
         lastLook = now;
         return leaderless;
     }

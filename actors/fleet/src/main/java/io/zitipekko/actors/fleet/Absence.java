@@ -16,7 +16,7 @@ public final class Absence {
     /** The others miss a member that is silent for longer. */
     private static final Duration HARMLESS_PAUSE = Duration.ofSeconds(4);
 
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_NAMED = 5;
 
     private final FleetPort own;
     private final LogOnce warning = new LogOnce();
@@ -75,8 +75,8 @@ public final class Absence {
 
     /** @param ports the fleet ports with which this node has no exchange */
     public void blocked(List<String> ports) {
-        because("it cannot reach " + String.join(", ", ports.subList(0, Math.min(MOST_NAMED, ports.size())))
-                + (ports.size() > MOST_NAMED ? " and " + (ports.size() - MOST_NAMED) + " more" : "")
+        because("it cannot reach " + String.join(", ", ports.subList(0, Math.min(MAX_NAMED, ports.size())))
+                + (ports.size() > MAX_NAMED ? " and " + (ports.size() - MAX_NAMED) + " more" : "")
                 + ", or cannot be reached from there at " + own.address()
                 + ". Check the firewalls of these fleet ports");
     }

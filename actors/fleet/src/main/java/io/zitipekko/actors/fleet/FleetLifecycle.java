@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FleetLifecycle {
     /** Less than Pekko allows for a phase of the node's own shutdown, after which it would warn. */
-    private static final int LONGEST_END_SECONDS = 4;
+    private static final int MAX_END_SECONDS = 4;
 
     private @Nullable ActorSystem<?> system;
     private boolean over;
@@ -51,6 +51,6 @@ public final class FleetLifecycle {
                 : FleetSystem.end(system)
                         .toCompletableFuture()
                         .copy()
-                        .completeOnTimeout(Done.getInstance(), LONGEST_END_SECONDS, TimeUnit.SECONDS);
+                        .completeOnTimeout(Done.getInstance(), MAX_END_SECONDS, TimeUnit.SECONDS);
     }
 }

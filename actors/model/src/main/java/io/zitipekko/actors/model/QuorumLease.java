@@ -24,13 +24,13 @@ public final class QuorumLease {
             new QuorumLease("node", Optional.empty(), System::nanoTime, InstantSource.system());
 
     /** A shorter lease could expire during an ordinary election. */
-    public static final Duration SHORTEST = Duration.ofSeconds(15);
+    public static final Duration MIN_DURATION = Duration.ofSeconds(15);
 
     /** The time between two calls of {@link #enforce}. */
     public static final Duration TICK = Duration.ofSeconds(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(QuorumLease.class);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
 
     /** A step of the clock looks like a suspend. This is enough for a renewal, so that a step closes no connection. */
     private static final Duration AFTER_CLOCK_STEP = Duration.ofSeconds(3);
@@ -99,9 +99,7 @@ public final class QuorumLease {
     public boolean isDue() {
         Duration age = age();
         return limit.isPresent()
-                && (renewed == null
-                        || age.compareTo(limit.get().dividedBy(5)) >= 0
-                        || age.compareTo(LONGEST_PAUSE) >= 0);
+                && (renewed == null || age.compareTo(limit.get().dividedBy(5)) >= 0 || age.compareTo(MAX_PAUSE) >= 0);
     }
 
     /** Why the node admits no new connection; empty if it may. */

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SignedTokens {
     /** Maximum number of characters. Longer texts are refused before they are parsed. */
-    static final int LONGEST = 16 * 1024;
+    static final int MAX_LENGTH = 16 * 1024;
 
     private static final int REMEMBERED = 10_000;
 
@@ -157,8 +157,8 @@ public final class SignedTokens {
      * @throws InvalidTokenException if no controller of this network has signed it
      */
     public JWTClaimsSet verifyLasting(String token) throws InvalidTokenException {
-        if (token.length() > LONGEST) {
-            throw invalid("a token of " + token.length() + " characters (expected: at most " + LONGEST + ")");
+        if (token.length() > MAX_LENGTH) {
+            throw invalid("a token of " + token.length() + " characters (expected: at most " + MAX_LENGTH + ")");
         }
         try {
             return signed(token, VerifiedTokens.digest(token));
@@ -182,7 +182,7 @@ public final class SignedTokens {
 
     /** Whether the signature of this token was verified recently. Says nothing about its validity now. */
     public boolean remembers(String token) {
-        return token.length() <= LONGEST && verified.get(VerifiedTokens.digest(token)) != null;
+        return token.length() <= MAX_LENGTH && verified.get(VerifiedTokens.digest(token)) != null;
     }
 
     /** Reads a token, and verifies nothing. */

@@ -20,7 +20,7 @@ import java.util.Objects;
  * this certificate.
  */
 public final class SigningKey {
-    private static final int LARGEST_RSA_BITS = 8192;
+    private static final int MAX_RSA_BITS = 8192;
 
     private final X509Certificate leaf;
     private final Fingerprint kid;
@@ -62,9 +62,9 @@ public final class SigningKey {
     public static JWSAlgorithm algorithmOf(PublicKey key) {
         if (key instanceof RSAPublicKey rsa) {
             int bits = rsa.getModulus().bitLength();
-            if (bits < 2048 || bits > LARGEST_RSA_BITS) {
+            if (bits < 2048 || bits > MAX_RSA_BITS) {
                 throw new IllegalArgumentException(
-                        "RSA key of " + bits + " bits (expected: 2048 to " + LARGEST_RSA_BITS + ")");
+                        "RSA key of " + bits + " bits (expected: 2048 to " + MAX_RSA_BITS + ")");
             }
             return JWSAlgorithm.RS256;
         }

@@ -25,7 +25,7 @@ final class VerifiedTokens {
      * Longer tokens are not remembered. This network's tokens have about 1500 characters; their claims need a few times
      * as much memory.
      */
-    private static final int LONGEST = 4096;
+    private static final int MAX_LENGTH = 4096;
 
     /** Creating a digest takes longer than using it. */
     private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(VerifiedTokens::sha256);
@@ -79,7 +79,7 @@ final class VerifiedTokens {
     }
 
     void put(String digest, int length, Entry entry, Instant now) {
-        if (length <= LONGEST) {
+        if (length <= MAX_LENGTH) {
             synchronized (entries) {
                 // The clock may have been set back.
                 if (Duration.between(swept, now).abs().compareTo(BETWEEN_SWEEPS) >= 0) {

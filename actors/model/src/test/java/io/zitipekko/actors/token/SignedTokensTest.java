@@ -246,15 +246,15 @@ public class SignedTokensTest {
     void garbageAndOverlongTextsAreRefused() {
         assertRefused("");
         assertRefused("ey.ey.ey");
-        assertRefused("a".repeat(SignedTokens.LONGEST + 1));
+        assertRefused("a".repeat(SignedTokens.MAX_LENGTH + 1));
         assertRefused("eyJhbGciOiJub25lIn0.e30.");
     }
 
     @Test
     void aTokenOfTheGreatestLengthIsReadAndALongerOneIsNot() {
-        assertThatThrownBy(() -> tokens.verify("a".repeat(SignedTokens.LONGEST)))
+        assertThatThrownBy(() -> tokens.verify("a".repeat(SignedTokens.MAX_LENGTH)))
                 .hasMessage("not a valid signed JWT");
-        assertThatThrownBy(() -> tokens.verify("a".repeat(SignedTokens.LONGEST + 1)))
+        assertThatThrownBy(() -> tokens.verify("a".repeat(SignedTokens.MAX_LENGTH + 1)))
                 .hasMessageContaining("at most");
     }
 

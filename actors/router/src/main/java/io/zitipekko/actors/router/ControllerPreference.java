@@ -5,7 +5,7 @@ import java.util.Objects;
 /** Selects a controller for a message (protocol/03 section 6.8). */
 public sealed interface ControllerPreference {
     /** The controller that answers fastest at the moment. */
-    ControllerPreference MOST_RESPONSIVE = new MostResponsive();
+    ControllerPreference MAX_RESPONSIVE = new MostResponsive();
     /** For writes: the leader, or the most responsive controller if the leader is unknown or slow. */
     ControllerPreference LEADER = new Leader();
 
@@ -14,7 +14,7 @@ public sealed interface ControllerPreference {
         return new Only(controller);
     }
 
-    /** See {@link #MOST_RESPONSIVE}. */
+    /** See {@link #MAX_RESPONSIVE}. */
     record MostResponsive() implements ControllerPreference {}
 
     /** See {@link #LEADER}. */

@@ -164,7 +164,7 @@ public final class RefusalReporter {
 
     private void send(Alert alert) {
         controllers.send(
-                ControllerPreference.MOST_RESPONSIVE,
+                ControllerPreference.MAX_RESPONSIVE,
                 Lane.LOW,
                 Message.of(
                         ControlContentType.ALERTS,

@@ -56,7 +56,7 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
     /** A change of many entities arrives in many parts. */
     private static final Duration SETTLING = Duration.ofMillis(50);
 
-    private static final Duration LONGEST_SETTLING = Duration.ofMillis(500);
+    private static final Duration SETTLING_TIMEOUT = Duration.ofMillis(500);
     private static final int SHARE_OF_PAUSES = 10;
     private static final Duration WHILE_NAMES_WAIT = Duration.ofSeconds(1);
 
@@ -221,7 +221,7 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
         }
         // An engine with very many services must not compare all the time. But a lost right must count soon.
         long end = System.nanoTime();
-        restsUntil = end + Math.min(LONGEST_SETTLING.toNanos(), SHARE_OF_PAUSES * (end - start));
+        restsUntil = end + Math.min(SETTLING_TIMEOUT.toNanos(), SHARE_OF_PAUSES * (end - start));
         return this;
     }
 }

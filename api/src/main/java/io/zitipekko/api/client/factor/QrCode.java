@@ -23,7 +23,7 @@ import java.util.zip.DeflaterOutputStream;
  * would be a tenth of each package.
  */
 public final class QrCode {
-    private static final int FEWEST_PIXELS = 256;
+    private static final int MIN_PIXELS = 256;
     private static final int PIXELS_OF_A_DOT = 4;
 
     /** Half of the usual margin, because a token nearly fills a terminal. */
@@ -37,7 +37,7 @@ public final class QrCode {
 
     public static byte[] png(String text) {
         int smallest = dots(text, 0).getWidth();
-        BitMatrix dots = dots(text, Math.max(FEWEST_PIXELS, smallest * PIXELS_OF_A_DOT));
+        BitMatrix dots = dots(text, Math.max(MIN_PIXELS, smallest * PIXELS_OF_A_DOT));
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(file)) {
             out.write(SIGNATURE);

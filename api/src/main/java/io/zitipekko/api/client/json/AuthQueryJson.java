@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The JSON of the factors that a log-in needs to be complete (protocol/05 section 5.5). */
 public final class AuthQueryJson {
-    private static final int SHORTEST_CODE = 4;
-    private static final int LONGEST_CODE = 6;
+    private static final int MIN_CODE_LENGTH = 4;
+    private static final int MAX_CODE_LENGTH = 6;
 
     private AuthQueryJson() {}
 
@@ -51,8 +51,8 @@ public final class AuthQueryJson {
                 .put("format", "alphaNumeric")
                 .put("httpMethod", "POST")
                 .put("httpUrl", "./authenticate/mfa")
-                .put("minLength", SHORTEST_CODE)
-                .put("maxLength", LONGEST_CODE)
+                .put("minLength", MIN_CODE_LENGTH)
+                .put("maxLength", MAX_CODE_LENGTH)
                 .putNull("scopes");
     }
 

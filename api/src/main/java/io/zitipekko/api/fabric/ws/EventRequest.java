@@ -23,10 +23,10 @@ record EventRequest(List<EventSubscription> subscriptions, Optional<Duration> co
     private static final String COUNTS = "entityCount";
     private static final Duration DEFAULT_INTERVAL = Duration.ofMinutes(5);
     /** Timers allow no more than some 248 days. */
-    private static final Duration LONGEST_INTERVAL = Duration.ofDays(100);
+    private static final Duration MAX_INTERVAL = Duration.ofDays(100);
 
-    private static final int MOST = 100;
-    private static final int LONGEST_PATTERN = 256;
+    private static final int MAX_COUNT = 100;
+    private static final int MAX_PATTERN_LENGTH = 256;
 
     /** Types that this controller does not publish are allowed and select nothing. @throws IllegalArgumentException names the wrong value */
     static EventRequest read(byte[] body) {
@@ -36,8 +36,8 @@ record EventRequest(List<EventSubscription> subscriptions, Optional<Duration> co
             throw new IllegalArgumentException("invalid format ['" + format + "'] (expected: json)");
         }
         JsonNode wanted = json.path("subscriptions");
-        if (wanted.size() > MOST) {
-            throw new IllegalArgumentException(wanted.size() + " subscriptions (expected: at most " + MOST + ")");
+        if (wanted.size() > MAX_COUNT) {
+            throw new IllegalArgumentException(wanted.size() + " subscriptions (expected: at most " + MAX_COUNT + ")");
         }
         List<EventSubscription> subscriptions = new ArrayList<>();
         Optional<Duration> countsEvery = Optional.empty();
@@ -76,9 +76,9 @@ record EventRequest(List<EventSubscription> subscriptions, Optional<Duration> co
 
     private static Optional<Pattern> pattern(String name, JsonNode options) {
         String text = options.path(name).asText("");
-        if (text.length() > LONGEST_PATTERN) {
+        if (text.length() > MAX_PATTERN_LENGTH) {
             throw new IllegalArgumentException(
-                    name + " has " + text.length() + " characters (expected: at most " + LONGEST_PATTERN + ")");
+                    name + " has " + text.length() + " characters (expected: at most " + MAX_PATTERN_LENGTH + ")");
         }
         try {
             // The first call refuses short texts that would become huge patterns.
@@ -106,7 +106,7 @@ record EventRequest(List<EventSubscription> subscriptions, Optional<Duration> co
         }
         try {
             Duration interval = Duration.parse("PT" + value.asText());
-            if (interval.compareTo(Duration.ofSeconds(1)) >= 0 && interval.compareTo(LONGEST_INTERVAL) <= 0) {
+            if (interval.compareTo(Duration.ofSeconds(1)) >= 0 && interval.compareTo(MAX_INTERVAL) <= 0) {
                 return interval;
             }
         } catch (DateTimeParseException _) {

@@ -42,7 +42,7 @@ final class ManagementChannel {
     private static final Logger LOG = LoggerFactory.getLogger(ManagementChannel.class);
     private static final int OPEN_REQUESTS = 16;
     /** The largest request is a filter for terminators with one for identities, 16 KiB each. */
-    private static final int LONGEST_REQUEST = 64 << 10;
+    private static final int MAX_REQUEST_LENGTH = 64 << 10;
 
     private static final Duration SESSION_CHECK = Duration.ofMillis(500);
 
@@ -96,16 +96,16 @@ final class ManagementChannel {
         return binary.isStrict()
                 ? Source.single(binary.getStrictData())
                 : binary.getStreamedData()
-                        .limitWeighted(LONGEST_REQUEST, part -> (long) part.size())
+                        .limitWeighted(MAX_REQUEST_LENGTH, part -> (long) part.size())
                         .mapError(
                                 StreamLimitReachedException.class,
-                                _ -> new FramingException("a message of more than " + LONGEST_REQUEST + " bytes"))
+                                _ -> new FramingException("a message of more than " + MAX_REQUEST_LENGTH + " bytes"))
                         .fold(ByteString.emptyByteString(), ByteString::concat)
                         .mapMaterializedValue(_ -> NotUsed.getInstance());
     }
 
     private static List<io.zitipekko.transport.channel.Message> decode(ByteString frame) throws FramingException {
-        FrameDecoder decoder = FrameDecoder.forListener(FrameLimits.ofTotal(LONGEST_REQUEST));
+        FrameDecoder decoder = FrameDecoder.forListener(FrameLimits.ofTotal(MAX_REQUEST_LENGTH));
         decoder.feed(frame);
         io.zitipekko.transport.channel.Message message = decoder.next();
         if (message == null) {

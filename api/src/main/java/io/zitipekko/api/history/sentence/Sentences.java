@@ -17,7 +17,7 @@ import java.util.Set;
 
 /** One sentence for each action, such as {@code alice let group support ask for db}. A record without a fact shows its stored text. */
 public final class Sentences {
-    private static final int MOST_CLAUSES = 5;
+    private static final int MAX_CLAUSES = 5;
     private static final Words SOMEBODY = Words.of("Somebody");
     private static final Set<String> WHOLES = Set.of("service", "person", "identity");
 
@@ -49,7 +49,7 @@ public final class Sentences {
         }
         Map<Words, List<Words>> bySubject = new LinkedHashMap<>();
         clauses.stream()
-                .limit(MOST_CLAUSES)
+                .limit(MAX_CLAUSES)
                 .forEach(clause -> bySubject
                         .computeIfAbsent(clause.subject(), _ -> new ArrayList<>())
                         .add(clause.predicate()));
@@ -62,7 +62,7 @@ public final class Sentences {
                 .orElseGet(() -> new Parties(view, action.getFirst())
                         .actor()
                         .with(": {}", action.getFirst().detail()))
-                .with("; and {} more", clauses.size() > MOST_CLAUSES ? clauses.size() - MOST_CLAUSES : "");
+                .with("; and {} more", clauses.size() > MAX_CLAUSES ? clauses.size() - MAX_CLAUSES : "");
     }
 
     /** The machine that hosted a connection. */

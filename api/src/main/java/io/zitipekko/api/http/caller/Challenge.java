@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 public record Challenge(
         String scheme, String realm, String error, String description, List<ExternalJwtSigner> signers) {
     /** Clients refuse a header that is too long, so it names only some signers. */
-    private static final int MOST_SIGNERS = 20;
+    private static final int MAX_SIGNERS = 20;
 
-    private static final int LONGEST_PART = 255;
+    private static final int MAX_PART_LENGTH = 255;
 
     private static final String MISSING = "no matching token was provided";
     private static final String INVALID = "token is invalid";
@@ -53,7 +53,7 @@ public record Challenge(
     }
 
     private static Challenge token(String realm, TokenAnswer answer, List<ExternalJwtSigner> signers) {
-        List<ExternalJwtSigner> some = signers.stream().limit(MOST_SIGNERS).toList();
+        List<ExternalJwtSigner> some = signers.stream().limit(MAX_SIGNERS).toList();
         return switch (answer) {
             case INVALID -> new Challenge("Bearer", realm, "invalid", INVALID, some);
             case EXPIRED -> new Challenge("Bearer", realm, "expired", EXPIRED, some);
@@ -82,7 +82,7 @@ public record Challenge(
     /** Escapes and shortens a text of a signer's settings, so that it cannot end its quotes or break the header. */
     private static String quotable(String text) {
         StringBuilder out = new StringBuilder(text.length());
-        text.chars().limit(LONGEST_PART).filter(c -> c >= ' ' && c < 0x7f).forEach(c -> {
+        text.chars().limit(MAX_PART_LENGTH).filter(c -> c >= ' ' && c < 0x7f).forEach(c -> {
             if (c == '"' || c == '\\') {
                 out.append('\\');
             }

@@ -103,7 +103,7 @@ public final class ApiServer {
                 Map.entry("pipelining-limit", 1),
                 Map.entry("transparent-head-requests", "on"),
                 Map.entry("default-host-header", "localhost"),
-                // Shorter than ConnectionGuard.LONGEST_SILENCE, so that a quiet websocket stays open.
+                // Shorter than ConnectionGuard.MAX_SILENCE, so that a quiet websocket stays open.
                 Map.entry("websocket.periodic-keep-alive-max-idle", "20s"),
                 Map.entry("parsing.max-content-length", "infinite"),
                 Map.entry("parsing.max-uri-length", "16k"),

@@ -38,14 +38,14 @@ import org.apache.pekko.util.ByteString;
 final class ConnectionGuard extends GraphStage<BidiShape<ByteString, ByteString, ByteString, ByteString>> {
     private static final Duration LINGER = Duration.ofSeconds(1);
     /** Enough for a client that sends a somewhat too large body before it reads the refusal. */
-    private static final int MOST_DROPPED = 16 << 20;
+    private static final int MAX_DROPPED = 16 << 20;
     /**
      * The longest time without a byte on a websocket, and while a client reads an answer. The server sends a ping three times as often.
      */
-    private static final Duration LONGEST_SILENCE = Duration.ofMinutes(1);
+    private static final Duration MAX_SILENCE = Duration.ofMinutes(1);
 
     /** Maximum size of all headers of a request. They stay in memory until its body has arrived. */
-    private static final int LONGEST_HEAD = 256 * 1024;
+    private static final int MAX_HEAD_LENGTH = 256 * 1024;
 
     private final Inlet<ByteString> received = Inlet.create("ConnectionGuard.received");
     private final Outlet<ByteString> requests = Outlet.create("ConnectionGuard.requests");
@@ -220,7 +220,7 @@ final class ConnectionGuard extends GraphStage<BidiShape<ByteString, ByteString,
         private void onIdleTimeout() {
             kept = exchange.wantsPlace && exchange.places.tryAcquire();
             if (kept) {
-                scheduleOnce("tick", KeptConnections.LONGEST_IDLE);
+                scheduleOnce("tick", KeptConnections.MAX_IDLE_TIME);
             } else {
                 completeStage();
             }
@@ -242,7 +242,7 @@ final class ConnectionGuard extends GraphStage<BidiShape<ByteString, ByteString,
             }
             if (endedAt != 0 || isClosed(requests)) {
                 dropped += bytes.size();
-                if (endedAt != 0 && dropped > MOST_DROPPED) {
+                if (endedAt != 0 && dropped > MAX_DROPPED) {
                     completeStage();
                 } else {
                     considerPull();
@@ -255,8 +255,8 @@ final class ConnectionGuard extends GraphStage<BidiShape<ByteString, ByteString,
                 headBytes = 0;
             }
             headBytes += headSince == 0 ? 0 : bytes.size();
-            if (headBytes > LONGEST_HEAD) {
-                failStage(new IllegalArgumentException("request headers of more than " + LONGEST_HEAD + " bytes"));
+            if (headBytes > MAX_HEAD_LENGTH) {
+                failStage(new IllegalArgumentException("request headers of more than " + MAX_HEAD_LENGTH + " bytes"));
                 return;
             }
             ByteString escaped = lines.escape(bytes);
@@ -279,9 +279,7 @@ final class ConnectionGuard extends GraphStage<BidiShape<ByteString, ByteString,
         /** The longest time without a byte if the connection is not idle. */
         private Duration longestPause() {
             boolean working = exchange.serving && !exchange.websocket;
-            return working
-                    ? limits.idleTimeout().plus(limits.handlerTimeout()).plus(exchange.extraTime)
-                    : LONGEST_SILENCE;
+            return working ? limits.idleTimeout().plus(limits.handlerTimeout()).plus(exchange.extraTime) : MAX_SILENCE;
         }
 
         private void considerPull() {

@@ -15,7 +15,7 @@ import org.apache.pekko.util.ByteString;
  */
 final class RequestLines {
     /** Enough for the header that tells the length of a body. */
-    private static final int LONGEST_START = 64;
+    private static final int MAX_START_LENGTH = 64;
 
     private static final Pattern LENGTH = Pattern.compile("content-length:[ \t]*([0-9]{1,18})[ \t]*");
 
@@ -33,7 +33,7 @@ final class RequestLines {
     private Part part = Part.LINE;
     private int previous;
     /** The start of the current header. */
-    private final byte[] header = new byte[LONGEST_START];
+    private final byte[] header = new byte[MAX_START_LENGTH];
 
     private int headerLength;
     /** A percent sign at the end of the last chunk, with the digit after it. The next chunk tells whether it begins an escape. */
@@ -113,7 +113,7 @@ final class RequestLines {
         } else if (next == '\n') {
             endLine();
         } else if (next != '\r' && part == Part.HEADERS) {
-            if (headerLength < LONGEST_START) {
+            if (headerLength < MAX_START_LENGTH) {
                 header[headerLength] = next;
             }
             headerLength++;
@@ -125,7 +125,7 @@ final class RequestLines {
         if (part == Part.LINE) {
             part = Part.HEADERS;
         } else if (headerLength > 0) {
-            endHeader(new String(header, 0, Math.min(headerLength, LONGEST_START), StandardCharsets.ISO_8859_1)
+            endHeader(new String(header, 0, Math.min(headerLength, MAX_START_LENGTH), StandardCharsets.ISO_8859_1)
                     .toLowerCase(Locale.ROOT));
         } else if (body > 0) {
             part = Part.BODY;
@@ -138,7 +138,7 @@ final class RequestLines {
     private void endHeader(String start) {
         if (start.startsWith("content-length")) {
             Matcher length = LENGTH.matcher(start);
-            if (body < 0 && headerLength < LONGEST_START && length.matches()) {
+            if (body < 0 && headerLength < MAX_START_LENGTH && length.matches()) {
                 body = Long.parseLong(length.group(1));
             } else {
                 part = Part.UNKNOWN;

@@ -161,11 +161,13 @@ public final class AuthPolicyResource extends EntityResource<AuthPolicy> {
     private static int length(Fields<AuthPolicy> fields) {
         long length = fields.required(
                 LENGTH, value -> Fields.integer(LENGTH, value), policy -> (long) policy.updbMinPasswordLength());
-        if (length > PasswordHashing.LONGEST) {
+        if (length > PasswordHashing.MAX_LENGTH) {
             throw ApiErrors.inBody(
-                    LENGTH, "should be at most " + PasswordHashing.LONGEST + ", the maximum password length", length);
+                    LENGTH,
+                    "should be at most " + PasswordHashing.MAX_LENGTH + ", the maximum password length",
+                    length);
         }
-        return (int) Math.max(PasswordHashing.SHORTEST, length);
+        return (int) Math.max(PasswordHashing.MIN_LENGTH, length);
     }
 
     /** Treats a negative number as 0, which means no limit. */

@@ -60,7 +60,7 @@ public final class IdentityActions {
     /** Maximum number of API sessions that one change deletes, so that other changes do not wait long. */
     private static final int ENDED_AT_ONCE = 100;
 
-    private static final long LONGEST_MINUTES = Duration.ofDays(36_500).toMinutes();
+    private static final long MAX_MINUTES = Duration.ofDays(36_500).toMinutes();
 
     /** Leaves time for the commit within the limit of a request. */
     static final Duration CONFIRMED_WITHIN = Duration.ofSeconds(5);
@@ -90,7 +90,7 @@ public final class IdentityActions {
         if (!body.hasNonNull("durationMinutes")) {
             throw ApiErrors.required("durationMinutes");
         }
-        long minutes = Math.min(LONGEST_MINUTES, Fields.integer("durationMinutes", body.get("durationMinutes")));
+        long minutes = Math.min(MAX_MINUTES, Fields.integer("durationMinutes", body.get("durationMinutes")));
         @Nullable Instant until = minutes > 0 ? request.now().plus(Duration.ofMinutes(minutes)) : null;
         return context.writes()
                 .derived(request.author(), view -> disabling(view, request, until))

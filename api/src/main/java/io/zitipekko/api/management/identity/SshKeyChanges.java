@@ -57,7 +57,7 @@ public record SshKeyChanges(Writes writes, TimeOrderedIds ids) {
     }
 
     private static String shortened(String comment) {
-        int most = SshKeys.LONGEST_NAME;
+        int most = SshKeys.MAX_NAME_LENGTH;
         return comment.length() <= most
                 ? comment
                 : comment.substring(0, Character.isLowSurrogate(comment.charAt(most)) ? most - 1 : most);

@@ -25,7 +25,7 @@ record ChangingPorts(String host, List<Protocol> protocols, List<Used> first, Li
     private static final List<String> TCP = List.of("tcp");
     private static final List<String> BOTH = List.of("tcp", "udp");
 
-    private static final int LEAST_SCATTERED = 4;
+    private static final int MIN_SCATTERED = 4;
     private static final int RARELY = 2;
 
     /** A protocol whose server tells its clients at a fixed port where to go on. */
@@ -94,7 +94,7 @@ record ChangingPorts(String host, List<Protocol> protocols, List<Used> first, Li
                 protocols,
                 first,
                 unknown.getOrDefault(true, List.of()),
-                rare.size() < LEAST_SCATTERED ? List.of() : rare);
+                rare.size() < MIN_SCATTERED ? List.of() : rare);
     }
 
     /** Where the server may go on, with its default settings. */

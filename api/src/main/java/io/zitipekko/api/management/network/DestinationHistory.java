@@ -27,7 +27,7 @@ record DestinationHistory(NetworkUse network, NetworkDestinations destinations, 
         return history.of(Set.of(service.id())).thenCompose(network -> {
             Instant from = network.now().minus(wanted);
             return history.destinations(
-                            new RecordedDestinations.Query(service.id().value(), from, RecordedDestinations.MOST))
+                            new RecordedDestinations.Query(service.id().value(), from, RecordedDestinations.MAX_COUNT))
                     .thenApply(found -> new DestinationHistory(
                             network, found, Collections.max(List.of(network.coveredSince(), from))));
         });

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 record NarrowTargets(Target wide, List<Target> excepted, List<Target> fixed) {
     /** Of one {@link Target}. */
-    private static final int MOST_RANGES = 100;
+    private static final int MAX_RANGES = 100;
 
     /**
      * @param used what it stands for; the first one gives the name
@@ -122,7 +122,7 @@ record NarrowTargets(Target wide, List<Target> excepted, List<Target> fixed) {
     private static Stream<Target> targets(List<String> transports, String host, BitSet ports) {
         List<List<PortRange>> lists = new ArrayList<>();
         for (int low = ports.nextSetBit(0); low >= 0; low = ports.nextSetBit(ports.nextClearBit(low))) {
-            if (lists.isEmpty() || lists.getLast().size() == MOST_RANGES) {
+            if (lists.isEmpty() || lists.getLast().size() == MAX_RANGES) {
                 lists.add(new ArrayList<>());
             }
             lists.getLast().add(new PortRange(low, ports.nextClearBit(low) - 1));

@@ -51,7 +51,7 @@ public final class NetworkRoutes {
     private static final Access READ_EVERYTHING = Access.permission("network", Access.Action.READ);
 
     /** For the plan, and for the commit of a huge change. A caller that is cut off does not learn whether its file was applied. */
-    private static final Duration EXTRA_TIME = TimeLimit.LONGEST.plusSeconds(60);
+    private static final Duration EXTRA_TIME = TimeLimit.MAX_DURATION.plusSeconds(60);
 
     private static final int PLACES = 8;
 

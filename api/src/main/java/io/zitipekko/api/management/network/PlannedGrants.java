@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /** The grants that a plan leaves alone, and those that it ends or shortens. */
 record PlannedGrants(ModelView before, ModelView after) {
     private static final int FEW = 10;
-    private static final int MOST = 1000;
+    private static final int MAX_COUNT = 1000;
 
     /** @param concerned selects the services whose remaining grants are listed, by name */
     PlanBody.Grants listed(Predicate<String> concerned, boolean all, List<RecentUse.Loss> losses) {
@@ -34,7 +34,7 @@ record PlannedGrants(ModelView before, ModelView after) {
         return new PlanBody.Grants(
                 grants.size(),
                 grants.stream()
-                        .limit(all ? MOST : FEW)
+                        .limit(all ? MAX_COUNT : FEW)
                         .map(grant -> item(grant, losses))
                         .toList());
     }

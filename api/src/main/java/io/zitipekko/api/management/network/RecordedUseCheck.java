@@ -31,9 +31,9 @@ import org.roaringbitmap.RoaringBitmap;
 /** Replays the recorded destinations of the subnets, wildcards and port ranges that a plan narrows. */
 record RecordedUseCheck(ModelView before, ModelView after) {
     /** Each takes a query at all controllers. The report still has the losses of the others. */
-    private static final int MOST_SERVICES = 10;
+    private static final int MAX_SERVICES = 10;
 
-    private static final int MOST_LISTED = 20;
+    private static final int MAX_LISTED = 20;
     private static final int NAMES = 5;
     private static final Duration WHOLE_HISTORY = Duration.ofDays(3650);
 
@@ -41,7 +41,7 @@ record RecordedUseCheck(ModelView before, ModelView after) {
         List<Service> narrowed = before.all(Services.TYPE).stream()
                 .filter(service -> ServiceTargets.isChosenByClients(before, service) && hasChanged(service))
                 .sorted(Comparator.comparing(Service::name))
-                .limit(MOST_SERVICES)
+                .limit(MAX_SERVICES)
                 .toList();
         CompletionStage<List<RecordedUseBody>> all = CompletableFuture.completedStage(List.of());
         if (narrowed.isEmpty()) {
@@ -97,7 +97,7 @@ record RecordedUseCheck(ModelView before, ModelView after) {
                     .filter(user ->
                             !ways.stream().allMatch(services -> RoaringBitmap.intersects(services, kept.apply(user))))
                     .toList();
-            if (!losers.isEmpty() && refusedCount++ < MOST_LISTED) {
+            if (!losers.isEmpty() && refusedCount++ < MAX_LISTED) {
                 List<String> names = losers.stream()
                         .flatMap(user -> was.subject(user).stream())
                         .map(Subject::name)
@@ -130,7 +130,7 @@ record RecordedUseCheck(ModelView before, ModelView after) {
                         lostZones,
                         ChangingPorts.of(recorded.destinations().used()).values().stream()
                                 .flatMap(machine -> pinned(machine, loses)))
-                .limit(MOST_LISTED)
+                .limit(MAX_LISTED)
                 .toList();
         List<String> gaps =
                 new ArrayList<>(recorded.gaps(Subject.all(before).filter(subject -> counts.test(subject.id()))));

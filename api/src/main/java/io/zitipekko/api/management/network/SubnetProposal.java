@@ -36,7 +36,7 @@ import org.roaringbitmap.RoaringBitmap;
  */
 final class SubnetProposal {
     /** More would not be read by anybody, and are usually the trace of a scan. */
-    static final int MOST_SERVICES = 500;
+    static final int MAX_SERVICES = 500;
 
     /** The keys that a new service does not take from the wide one. */
     private static final List<String> OWN_KEYS = List.of("to", "except", "allow", "name", "roleAttributes");
@@ -109,12 +109,12 @@ final class SubnetProposal {
                                 .distinct()
                                 .toList()))
                 .filter(each -> !each.users().isEmpty())
-                .limit(MOST_SERVICES + 1)
+                .limit(MAX_SERVICES + 1)
                 .toList();
-        if (needed.size() > MOST_SERVICES) {
-            notes.add("Only the " + MOST_SERVICES
+        if (needed.size() > MAX_SERVICES) {
+            notes.add("Only the " + MAX_SERVICES
                     + " busiest destinations have a service. The plan lists the others as refused.");
-            needed = needed.subList(0, MOST_SERVICES);
+            needed = needed.subList(0, MAX_SERVICES);
         }
         ProposedNames proposed = proposedNames();
         List<String> names = proposed.of(needed.stream()

@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  */
 final class TimeLimit {
     private static final Duration CPU_TIME = Duration.ofSeconds(25);
-    static final Duration LONGEST = Duration.ofSeconds(50);
+    static final Duration MAX_DURATION = Duration.ofSeconds(50);
 
     private final LongSupplier nanos;
     private final LongSupplier cpuNanos;
@@ -39,8 +39,8 @@ final class TimeLimit {
         if (cpuNanos.getAsLong() - cpuStart >= CPU_TIME.toNanos()) {
             throw refusal(CPU_TIME.toSeconds() + " s of CPU time", "split the file");
         }
-        if (elapsed >= LONGEST.toNanos()) {
-            throw refusal(LONGEST.toSeconds() + " s", "retry when the controller is less busy, or split the file");
+        if (elapsed >= MAX_DURATION.toNanos()) {
+            throw refusal(MAX_DURATION.toSeconds() + " s", "retry when the controller is less busy, or split the file");
         }
     }
 

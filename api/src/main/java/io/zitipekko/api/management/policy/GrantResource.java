@@ -168,10 +168,10 @@ public final class GrantResource extends EntityResource<Grant> {
     }
 
     private static Duration duration(long seconds) {
-        if (seconds < 1 || seconds > Grants.LONGEST.toSeconds()) {
+        if (seconds < 1 || seconds > Grants.MAX_DURATION.toSeconds()) {
             throw ApiErrors.couldNotValidate(
                     DURATION,
-                    "a grant lasts from 1 second to " + Grants.LONGEST.toDays()
+                    "a grant lasts from 1 second to " + Grants.MAX_DURATION.toDays()
                             + " days. For longer access, use a policy",
                     seconds);
         }

@@ -25,8 +25,8 @@ final class LoginBody {
             List.of("arch", "os", "osRelease", "osVersion", "domain", "hostname");
     private static final List<String> SDK_FIELDS =
             List.of("type", "version", "branch", "revision", "appId", "appVersion");
-    private static final int LONGEST_TEXT = 255;
-    private static final int MOST_CONFIG_TYPES = 100;
+    private static final int MAX_TEXT_LENGTH = 255;
+    private static final int MAX_CONFIG_TYPES = 100;
 
     private final RequestContext request;
     private final ObjectNode json;
@@ -87,8 +87,8 @@ final class LoginBody {
     private List<String> configTypes() {
         List<String> wanted = new ArrayList<>(form.getOrDefault("configtypes", List.of()));
         json.path("configTypes").forEach(type -> wanted.add(type.asText()));
-        if (wanted.size() > MOST_CONFIG_TYPES) {
-            throw ApiErrors.couldNotValidate("configTypes", "at most " + MOST_CONFIG_TYPES + " entries", wanted.size());
+        if (wanted.size() > MAX_CONFIG_TYPES) {
+            throw ApiErrors.couldNotValidate("configTypes", "at most " + MAX_CONFIG_TYPES + " entries", wanted.size());
         }
         return wanted;
     }
@@ -102,10 +102,10 @@ final class LoginBody {
                     : Json.object().path(field);
             Optional<String> text = value.isTextual() ? Optional.of(value.textValue()) : text(kind + field);
             text.filter(said -> !said.isEmpty()).ifPresent(said -> {
-                if (said.length() > LONGEST_TEXT) {
+                if (said.length() > MAX_TEXT_LENGTH) {
                     throw ApiErrors.couldNotValidate(
                             kind + "Info." + field,
-                            "should be at most " + LONGEST_TEXT + " characters, has " + said.length(),
+                            "should be at most " + MAX_TEXT_LENGTH + " characters, has " + said.length(),
                             null);
                 }
                 out.put(field, said);

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 /** Checks the first factor of a log-in and names the factors that it still lacks (protocol/05 section 6.3, steps 2 to 4). */
 public final class LoginRoutes {
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9._-]{1,8192}");
-    private static final int LONGEST_CSR = 8192;
+    private static final int MAX_CSR_LENGTH = 8192;
 
     private final OidcContext context;
 
@@ -96,8 +96,8 @@ public final class LoginRoutes {
 
     private static Logins.Accompanied accompanied(RequestContext request, LoginBody body) {
         String csr = body.text("csrPem").orElse(null);
-        if (csr != null && csr.length() > LONGEST_CSR) {
-            throw ApiErrors.couldNotValidate("csrPem", "at most " + LONGEST_CSR + " characters", null);
+        if (csr != null && csr.length() > MAX_CSR_LENGTH) {
+            throw ApiErrors.couldNotValidate("csrPem", "at most " + MAX_CSR_LENGTH + " characters", null);
         }
         if (csr != null && ResponseFormat.isPage(request)) {
             throw ApiErrors.couldNotValidate(

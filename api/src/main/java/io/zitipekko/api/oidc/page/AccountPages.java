@@ -14,7 +14,7 @@ public record AccountPages(String company) {
                     + " Authenticator, Microsoft Authenticator or your password manager.</p>";
     private static final String ENDS_LOGINS = "<p>This logs you out everywhere, also on your devices.</p>";
     private static final String NEW_PASSWORD = newPassword("New password", "new") + newPassword("Repeat it", "repeated")
-            + "<p>It needs " + NewCredentials.SHORTEST + " characters or more.</p>";
+            + "<p>It needs " + NewCredentials.MIN_LENGTH + " characters or more.</p>";
 
     private LoginPage form(String title, String action, String fields, String button) {
         return LoginPage.form(title, action, fields, button).at(company, action.isEmpty() ? "" : BACK);
@@ -83,7 +83,7 @@ public record AccountPages(String company) {
 
     private static String newPassword(String label, String field) {
         return "<label>" + label + "<input name=\"" + field
-                + "\" type=\"password\" autocomplete=\"new-password\" minlength=\"" + NewCredentials.SHORTEST
+                + "\" type=\"password\" autocomplete=\"new-password\" minlength=\"" + NewCredentials.MIN_LENGTH
                 + "\" required></label>";
     }
 

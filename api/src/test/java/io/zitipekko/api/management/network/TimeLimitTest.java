@@ -46,7 +46,8 @@ final class TimeLimitTest {
                     Pattern.compile("TIMEOUT_MILLIS = ([\\d_]+)").matcher(new String(script.readAllBytes(), UTF_8));
 
             assertThat(timeout.find()).isTrue();
-            assertThat(Long.parseLong(timeout.group(1).replace("_", ""))).isGreaterThan(TimeLimit.LONGEST.toMillis());
+            assertThat(Long.parseLong(timeout.group(1).replace("_", "")))
+                    .isGreaterThan(TimeLimit.MAX_DURATION.toMillis());
         }
     }
 

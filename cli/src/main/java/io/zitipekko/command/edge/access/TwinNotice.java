@@ -15,7 +15,7 @@ enum TwinNotice {
     UNDONE("STAYS REVOKED", "revoke --undo --dry-run"),
     LISTED("NOT LISTED", "revoke --undo --dry-run");
 
-    private static final int MOST = 20;
+    private static final int MAX_COUNT = 20;
 
     private final String label;
     private final String command;
@@ -31,9 +31,9 @@ enum TwinNotice {
         List<LikelyTwin> shown = twins.stream()
                 .filter(twin -> this == UNDONE || this == LISTED || !isRevoked(twin))
                 .toList();
-        shown.stream().limit(MOST).forEach(twin -> out.println(TerminalText.line(line(twin))));
-        if (shown.size() > MOST) {
-            out.println("There are " + (shown.size() - MOST) + " more like these, which --output-json lists.");
+        shown.stream().limit(MAX_COUNT).forEach(twin -> out.println(TerminalText.line(line(twin))));
+        if (shown.size() > MAX_COUNT) {
+            out.println("There are " + (shown.size() - MAX_COUNT) + " more like these, which --output-json lists.");
         }
     }
 

@@ -58,10 +58,10 @@ public final class TracerouteCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (hops < 0 || hops > Hops.MOST) {
-            throw new CommandFailure("--hops " + hops + " (expected: 0 to " + Hops.MOST + ")");
+        if (hops < 0 || hops > Hops.MAX_COUNT) {
+            throw new CommandFailure("--hops " + hops + " (expected: 0 to " + Hops.MAX_COUNT + ")");
         }
-        int last = hops == 0 ? Hops.MOST : hops;
+        int last = hops == 0 ? Hops.MAX_COUNT : hops;
         Duration patience = DurationOption.read("--timeout", timeout);
         return Applications.once(file, new CredentialOptions(), ziti -> {
             List<String> errors = new ArrayList<>();

@@ -94,9 +94,9 @@ public record SavedLogin(
 
     private static final Logger LOG = LoggerFactory.getLogger(SavedLogin.class);
     private static final Duration LEARN_EVERY = Duration.ofSeconds(5);
-    private static final int LARGEST_FILE = 16 << 20;
+    private static final int MAX_FILE_SIZE = 16 << 20;
     /** Shortest remaining time of a token at the start of a command, so that it does not expire before the command ends. */
-    private static final Duration LEAST = Duration.ofSeconds(60);
+    private static final Duration MIN_REMAINING = Duration.ofSeconds(60);
 
     public SavedLogin(
             String url,
@@ -245,7 +245,7 @@ public record SavedLogin(
 
     private static SavedLogin read(Path file) {
         try {
-            return LoginJson.read(file, SavedText.read(file, LARGEST_FILE));
+            return LoginJson.read(file, SavedText.read(file, MAX_FILE_SIZE));
         } catch (IOException e) {
             throw new CommandFailure("the saved login in " + file + " cannot be read: log in again", e);
         }
@@ -342,7 +342,7 @@ public record SavedLogin(
         return provider != null
                 && refreshToken != null
                 && SessionToken.end(token)
-                        .filter(end -> end.isBefore(Instant.now().plus(LEAST)))
+                        .filter(end -> end.isBefore(Instant.now().plus(MIN_REMAINING)))
                         .isPresent();
     }
 

@@ -35,8 +35,8 @@ import java.util.stream.Collectors;
 /** An OIDC provider at which a visitor picks an {@link Account}, without a password. So it listens only on loopback, and serves one redirect URI. */
 final class ExampleProvider implements AutoCloseable {
     static final String CLIENT = "sample-company";
-    private static final int LONGEST_FORM = 8 << 10;
-    private static final int MOST_CODES = 100;
+    private static final int MAX_FORM_LENGTH = 8 << 10;
+    private static final int MAX_CODES = 100;
     private static final Duration TOKEN_LIFE = Duration.ofMinutes(5);
     private static final String JSON = "application/json";
 
@@ -150,7 +150,7 @@ final class ExampleProvider implements AutoCloseable {
     }
 
     private synchronized String remember(Login login) {
-        if (logins.size() >= MOST_CODES) {
+        if (logins.size() >= MAX_CODES) {
             logins.remove(logins.keySet().iterator().next());
         }
         String code = UUID.randomUUID().toString();
@@ -211,7 +211,7 @@ final class ExampleProvider implements AutoCloseable {
     /** A form that cannot be decoded names no client, and so is refused. */
     private static Map<String, List<String>> form(HttpExchange exchange) throws IOException {
         String text = exchange.getRequestMethod().equals("POST")
-                ? new String(exchange.getRequestBody().readNBytes(LONGEST_FORM), UTF_8)
+                ? new String(exchange.getRequestBody().readNBytes(MAX_FORM_LENGTH), UTF_8)
                 : Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), "");
         try {
             return URLUtils.parseParameters(text);

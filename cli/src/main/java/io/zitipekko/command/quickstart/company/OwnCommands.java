@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** Runs this program's commands within this process, with a login of their own, and shows their output only if they fail. */
 final class OwnCommands implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Path logins;
     private final Deque<Thread> running = new ConcurrentLinkedDeque<>();
@@ -46,7 +46,7 @@ final class OwnCommands implements AutoCloseable {
         thread.start();
         LocalNetwork.awaitUntil(
                 "'" + name(line) + "' has started",
-                PATIENCE,
+                TIMEOUT,
                 () -> !thread.isAlive() || said.toString(UTF_8).contains(ready));
         if (!thread.isAlive()) {
             throw failure(line, said);
@@ -57,7 +57,7 @@ final class OwnCommands implements AutoCloseable {
     void await(String line, Object... values) {
         LocalNetwork.awaitUntil(
                 "'" + name(line) + "' succeeds",
-                PATIENCE,
+                TIMEOUT,
                 () -> execute(new ByteArrayOutputStream(), line, values) == 0);
     }
 
@@ -87,7 +87,7 @@ final class OwnCommands implements AutoCloseable {
         try {
             for (Thread thread = running.poll(); thread != null; thread = running.poll()) {
                 thread.interrupt();
-                thread.join(PATIENCE.toMillis());
+                thread.join(TIMEOUT.toMillis());
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -51,7 +51,7 @@ public final class SampleCompany {
 
     private static final String LIMITS =
             "The sample is for the browser alone. No device can join, and 'office' hosts only its two services.";
-    private static final int LARGEST_RESPONSE = 1 << 20;
+    private static final int MAX_RESPONSE_SIZE = 1 << 20;
     private static final Pattern TOKEN = Pattern.compile("eyJ[\\w.-]+");
 
     private final Path folder;
@@ -196,7 +196,7 @@ public final class SampleCompany {
         String nonce = LoginNonce.of(LoginNonce.Purpose.PORTAL, Pem.certificates(cas), Optional.empty())
                 .fresh();
         HttpsCalls portal =
-                new HttpsCalls(SslContexts.anonymousClientOfControllers(cas), Duration.ofMinutes(1), LARGEST_RESPONSE);
+                new HttpsCalls(SslContexts.anonymousClientOfControllers(cas), Duration.ofMinutes(1), MAX_RESPONSE_SIZE);
         String session = post(portal, "session", login.idToken(Account.DAVE, nonce), JSON.createObjectNode())
                 .path("token")
                 .asText();

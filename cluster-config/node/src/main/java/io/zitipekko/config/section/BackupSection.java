@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /** The section {@code backup} of a controller. */
 public final class BackupSection {
-    private static final Duration SHORTEST = Duration.ofMinutes(1);
-    private static final Duration LONGEST = Duration.ofDays(30);
+    private static final Duration MIN_DURATION = Duration.ofMinutes(1);
+    private static final Duration MAX_DURATION = Duration.ofDays(30);
 
     private BackupSection() {}
 
@@ -60,7 +60,7 @@ public final class BackupSection {
 
     private static Duration every(String text) {
         Duration every = DayDuration.parse(text);
-        if (every.compareTo(SHORTEST) < 0 || every.compareTo(LONGEST) > 0) {
+        if (every.compareTo(MIN_DURATION) < 0 || every.compareTo(MAX_DURATION) > 0) {
             throw new IllegalArgumentException("out of range");
         }
         return every;

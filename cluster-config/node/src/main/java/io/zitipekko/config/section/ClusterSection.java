@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
  */
 public final class ClusterSection {
     private static final String[] TIMES = {"heartbeatTimeout", "electionTimeout", "applyTimeout"};
-    private static final Duration SHORTEST = Duration.ofMillis(100);
-    private static final Duration LONGEST = Duration.ofMinutes(5);
+    private static final Duration MIN_DURATION = Duration.ofMillis(100);
+    private static final Duration MAX_DURATION = Duration.ofMinutes(5);
 
     private ClusterSection() {}
 
@@ -127,7 +127,7 @@ public final class ClusterSection {
     private static Optional<Duration> time(Section cluster, String key) {
         Optional<Duration> time = cluster.duration(key);
         if (time.isPresent()
-                && (time.get().compareTo(SHORTEST) < 0 || time.get().compareTo(LONGEST) > 0)) {
+                && (time.get().compareTo(MIN_DURATION) < 0 || time.get().compareTo(MAX_DURATION) > 0)) {
             throw cluster.wrong(key, cluster.text(key).orElse(""), "100ms to 5m");
         }
         return time;

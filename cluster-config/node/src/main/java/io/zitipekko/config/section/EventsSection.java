@@ -21,9 +21,9 @@ import java.util.TreeSet;
  */
 public final class EventsSection {
     private static final int DEFAULT_MEGABYTES = 10;
-    private static final Duration SHORTEST_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
     /** Timers allow no more than some 248 days. */
-    private static final Duration LONGEST_INTERVAL = Duration.ofDays(100);
+    private static final Duration MAX_INTERVAL = Duration.ofDays(100);
 
     private final Section events;
     private final List<String> warnings = new ArrayList<>();
@@ -109,7 +109,7 @@ public final class EventsSection {
 
     private static Duration interval(Section wanted) {
         Duration interval = wanted.duration("interval").orElse(EventSubscription.DEFAULT_INTERVAL);
-        if (interval.compareTo(SHORTEST_INTERVAL) < 0 || interval.compareTo(LONGEST_INTERVAL) > 0) {
+        if (interval.compareTo(MIN_INTERVAL) < 0 || interval.compareTo(MAX_INTERVAL) > 0) {
             throw wanted.wrong("interval", interval, "1s to 2400h");
         }
         return interval;

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** Reads the section {@code fleet} of controllers' and routers' files: the port for the actor cluster of a fleet. */
 public final class FleetSection {
-    private static final int MOST = 1_000;
+    private static final int MAX_COUNT = 1_000;
 
     private FleetSection() {}
 
@@ -14,7 +14,8 @@ public final class FleetSection {
     public static Optional<FleetSettings> ofController(Section root) {
         return root.section("fleet")
                 .map(fleet -> new FleetSettings(
-                        port(fleet), fleet.integer("maxRouters", 1, MOST).orElse(FleetSettings.DEFAULT_MOST_ROUTERS)));
+                        port(fleet),
+                        fleet.integer("maxRouters", 1, MAX_COUNT).orElse(FleetSettings.DEFAULT_MAX_ROUTERS)));
     }
 
     /** A router joins the cluster if its file says {@code ctrl.join: cluster}. */

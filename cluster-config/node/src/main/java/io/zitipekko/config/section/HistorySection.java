@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 
 /** The section {@code history} of a controller. */
 public final class HistorySection {
-    private static final Duration SHORTEST = Duration.ofHours(1);
-    private static final Duration LONGEST = Duration.ofDays(3650);
-    private static final long SMALLEST = 16L << 20;
+    private static final Duration MIN_DURATION = Duration.ofHours(1);
+    private static final Duration MAX_DURATION = Duration.ofDays(3650);
+    private static final long MIN_SIZE = 16L << 20;
     private static final Pattern SIZE = Pattern.compile("(\\d{1,6}) ?([MG])iB");
 
     private HistorySection() {}
@@ -33,7 +33,7 @@ public final class HistorySection {
 
     private static Duration age(String text) {
         Duration age = DayDuration.parse(text);
-        if (age.compareTo(SHORTEST) < 0 || age.compareTo(LONGEST) > 0) {
+        if (age.compareTo(MIN_DURATION) < 0 || age.compareTo(MAX_DURATION) > 0) {
             throw new IllegalArgumentException("out of range");
         }
         return age;
@@ -43,7 +43,7 @@ public final class HistorySection {
         Matcher size = SIZE.matcher(text);
         long bytes =
                 size.matches() ? Long.parseLong(size.group(1)) << (size.group(2).equals("M") ? 20 : 30) : 0;
-        if (bytes < SMALLEST) {
+        if (bytes < MIN_SIZE) {
             throw new IllegalArgumentException("out of range");
         }
         return bytes;

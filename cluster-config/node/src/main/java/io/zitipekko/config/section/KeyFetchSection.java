@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 public final class KeyFetchSection {
     private static final Pattern HOST_NAME = Pattern.compile("(\\*\\.)?[^\\s*/:@\\[\\]]+");
-    private static final int MOST_REDIRECTS = 100;
+    private static final int MAX_REDIRECTS = 100;
 
     private KeyFetchSection() {}
 
@@ -38,7 +38,7 @@ public final class KeyFetchSection {
                 hostNames(section, "deniedHostnames"),
                 hostNames(section, "allowedHostnames"),
                 timeout,
-                section.integer("maxRedirects", 0, MOST_REDIRECTS).orElse(usual.maxRedirects()));
+                section.integer("maxRedirects", 0, MAX_REDIRECTS).orElse(usual.maxRedirects()));
     }
 
     /** For this key, OpenZiti has other words than those of {@link Section#bool}. */

@@ -18,7 +18,7 @@ import java.util.Optional;
 /** Reads the section {@code link} of a router's file (protocol/07 section 12): listeners and dialers of links. */
 public final class LinkSection {
     /** OpenZiti has the same minimum. */
-    private static final Duration SHORTEST_UNRESPONSIVE = Duration.ofSeconds(30);
+    private static final Duration MIN_UNRESPONSIVE = Duration.ofSeconds(30);
 
     private final Section link;
     private final Identity identity;
@@ -31,7 +31,7 @@ public final class LinkSection {
 
     public RouterSettings.Links links() {
         Duration unresponsive = link.section("heartbeats")
-                .flatMap(h -> h.duration("closeUnresponsiveTimeout", SHORTEST_UNRESPONSIVE))
+                .flatMap(h -> h.duration("closeUnresponsiveTimeout", MIN_UNRESPONSIVE))
                 .orElse(ChannelOptions.LINK.closeUnresponsive());
         List<RouterSettings.LinkListener> listeners = new ArrayList<>();
         for (Section s : link.sections("listeners")) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** Reads {@code edge.oidc} of a controller's file (protocol/07 section 6): the validity of the tokens of a log-in. */
 public final class OidcSection {
-    private static final Duration SHORTEST = Duration.ofMinutes(1);
+    private static final Duration MIN_DURATION = Duration.ofMinutes(1);
 
     private OidcSection() {}
 
@@ -19,10 +19,10 @@ public final class OidcSection {
             return TokenDurations.DEFAULT;
         }
         Section oidc = found.get();
-        Duration access = atLeast(SHORTEST, oidc, "accessTokenDuration", TokenDurations.DEFAULT.access(), warnings);
-        Duration id = atLeast(SHORTEST, oidc, "idTokenDuration", TokenDurations.DEFAULT.id(), warnings);
+        Duration access = atLeast(MIN_DURATION, oidc, "accessTokenDuration", TokenDurations.DEFAULT.access(), warnings);
+        Duration id = atLeast(MIN_DURATION, oidc, "idTokenDuration", TokenDurations.DEFAULT.id(), warnings);
         Duration refresh = atLeast(
-                access.plus(SHORTEST), oidc, "refreshTokenDuration", TokenDurations.DEFAULT.refresh(), warnings);
+                access.plus(MIN_DURATION), oidc, "refreshTokenDuration", TokenDurations.DEFAULT.refresh(), warnings);
         return new TokenDurations(access, refresh, id);
     }
 

@@ -18,7 +18,7 @@ import okhttp3.HttpUrl;
 /** Reads an event handler of the type {@code webhook}. No message quotes its URL or secrets. */
 final class WebhookSection {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(15);
-    private static final Duration LONGEST_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
     private static final int MAX_FILE_BYTES = 16 * 1024;
 
     private WebhookSection() {}
@@ -28,7 +28,7 @@ final class WebhookSection {
                         "format", "json, slack or teams", text -> WebhookFormat.valueOf(text.toUpperCase(Locale.ROOT)))
                 .orElseThrow(() -> handler.missing("format"));
         Duration timeout = handler.duration("timeout").orElse(DEFAULT_TIMEOUT);
-        if (timeout.toSeconds() < 1 || timeout.compareTo(LONGEST_TIMEOUT) > 0) {
+        if (timeout.toSeconds() < 1 || timeout.compareTo(MAX_TIMEOUT) > 0) {
             throw handler.wrong("timeout", handler.text("timeout").orElse(""), "1s to 1m");
         }
         AddressGuard guard = AddressGuard.publicAnd(

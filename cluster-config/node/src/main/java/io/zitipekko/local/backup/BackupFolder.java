@@ -92,7 +92,7 @@ final class BackupFolder {
     private static boolean isAbandoned(Path work) throws IOException {
         return Files.getLastModifiedTime(work)
                 .toInstant()
-                .plus(ScheduledBackups.LONGEST_BACKUP)
+                .plus(ScheduledBackups.BACKUP_TIMEOUT)
                 .isBefore(Instant.now());
     }
 

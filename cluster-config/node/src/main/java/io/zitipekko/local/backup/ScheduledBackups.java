@@ -29,7 +29,7 @@ public final class ScheduledBackups {
     private static final Duration FIRST_AFTER = Duration.ofMinutes(1);
 
     private static final Duration LOOK_EVERY = Duration.ofSeconds(15);
-    static final Duration LONGEST_BACKUP = Duration.ofHours(1);
+    static final Duration BACKUP_TIMEOUT = Duration.ofHours(1);
 
     private final BackupFolder folder;
     private final BackupSettings settings;
@@ -132,7 +132,7 @@ public final class ScheduledBackups {
                 .filter(notBefore::isBefore)
                 .orElse(notBefore);
         Optional<String> problem = failure.or(() -> Optional.of("writing it takes more than an hour: check that disk")
-                .filter(_ -> looked.plus(LONGEST_BACKUP).isBefore(clock.instant())));
+                .filter(_ -> looked.plus(BACKUP_TIMEOUT).isBefore(clock.instant())));
         return new BackupsBody(
                 settings.directory().toString(),
                 !settings.encryptTo().isEmpty(),

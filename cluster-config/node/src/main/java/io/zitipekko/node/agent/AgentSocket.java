@@ -176,8 +176,8 @@ public final class AgentSocket implements AutoCloseable {
                 }
                 line.write(next);
             }
-            if (line.size() > CallLine.LONGEST) {
-                throw new IOException("the line is longer than " + CallLine.LONGEST + " bytes");
+            if (line.size() > CallLine.MAX_LENGTH) {
+                throw new IOException("the line is longer than " + CallLine.MAX_LENGTH + " bytes");
             }
             part.clear();
         }

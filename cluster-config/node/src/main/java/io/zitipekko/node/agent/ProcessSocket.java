@@ -77,7 +77,7 @@ public final class ProcessSocket implements AutoCloseable {
 
     private static final long ACCEPT_AGAIN_NANOS = 1_000_000_000;
     /** A new member may take some minutes to get the whole log. */
-    private static final Duration LONGEST_REQUEST = Duration.ofMinutes(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(10);
     /** Whether a node of this process has the socket. A process with several nodes answers for the first one. */
     private static final AtomicBoolean TAKEN = new AtomicBoolean();
 
@@ -165,7 +165,7 @@ public final class ProcessSocket implements AutoCloseable {
                     file,
                     file.startsWith(SERVICE_FOLDER) ? PosixFilePermissions.fromString("rwxrwx---") : OWNER_ONLY,
                     new ProcessRequests(info, members, status)::answer,
-                    LONGEST_REQUEST,
+                    REQUEST_TIMEOUT,
                     () -> TAKEN.set(false)));
         } catch (IOException | UnsupportedOperationException e) {
             TAKEN.set(false);

@@ -38,7 +38,7 @@ public final class TunnelerClient {
     /** The first bytes of each request, as for OpenZiti's agent. */
     static final byte[] MARK = {1, 0xB, 0xA, 0xD, 0xE, 0xC, 0xA, 0xF, 0xE, 0xF, 0, 0, 0xD};
 
-    static final int LONGEST_SECONDS = 45;
+    static final int MAX_SECONDS = 45;
 
     private static final String REFUSAL = "{\"error\":";
 
@@ -137,8 +137,8 @@ public final class TunnelerClient {
         try {
             return Optional.of(
                     OperatingSystem.isLinux()
-                            ? exchange(socket, framed, LONGEST_SECONDS * 1000)
-                            : LoopbackSocket.text(socket, Duration.ofSeconds(LONGEST_SECONDS), framed));
+                            ? exchange(socket, framed, MAX_SECONDS * 1000)
+                            : LoopbackSocket.text(socket, Duration.ofSeconds(MAX_SECONDS), framed));
         } catch (ConnectException leftByAKilledProcess) {
             return Optional.empty();
         } catch (SocketException e) {

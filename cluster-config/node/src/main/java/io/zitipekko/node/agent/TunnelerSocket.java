@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class TunnelerSocket {
     private static final Logger LOG = LoggerFactory.getLogger(TunnelerSocket.class);
-    private static final Duration LONGEST_REQUEST = Duration.ofSeconds(TunnelerClient.LONGEST_SECONDS);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(TunnelerClient.MAX_SECONDS);
 
     /** Who has sent a request. */
     public enum Sender {
@@ -79,7 +79,7 @@ public final class TunnelerSocket {
             Optional<Path> shared = forEveryone ? sharedFolder(ofSystem) : Optional.empty();
             if (!OperatingSystem.isLinux()) {
                 return Optional.of(LoopbackSocket.listen(
-                        ownSocket(), request -> answer(request, Sender.SELF, responses), LONGEST_REQUEST));
+                        ownSocket(), request -> answer(request, Sender.SELF, responses), REQUEST_TIMEOUT));
             }
             // Root must be able to ask the system's service, whose /tmp is private.
             Path socket = shared.isPresent() || ofSystem
@@ -89,7 +89,7 @@ public final class TunnelerSocket {
                     socket,
                     shared.isPresent() ? PosixFilePermissions.fromString("rwxrwxrwx") : ProcessSocket.OWNER_ONLY,
                     request -> answer(request, shared.isEmpty() ? Sender.SELF : sender(request, owner), responses),
-                    LONGEST_REQUEST,
+                    REQUEST_TIMEOUT,
                     () -> {}));
         } catch (IOException | UnsupportedOperationException e) {
             LOG.warn("'status', 'explain' and 'connect' will not find this tunneler: {}", Explanation.of(e));

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionStage;
 /** A call or its answer as one line of JSON. An answer has either its content or the reason of a refusal. */
 public final class CallLine {
     /** Longest line, in bytes. */
-    public static final int LONGEST = 256 << 10;
+    public static final int MAX_LENGTH = 256 << 10;
 
     /** Later releases may add fields. */
     private static final ObjectMapper JSON =

@@ -115,7 +115,7 @@ public final class MemberEndpoint {
     private static Flow<ByteString, ByteString, NotUsed> answering(MemberCalls calls) {
         return Flow.of(ByteString.class)
                 .completionTimeout(ANSWERING)
-                .via(Framing.delimiter(END, CallLine.LONGEST, FramingTruncation.DISALLOW))
+                .via(Framing.delimiter(END, CallLine.MAX_LENGTH, FramingTruncation.DISALLOW))
                 .mapAsync(1, line -> CallLine.answer(line.utf8String(), true, calls))
                 .map(answer -> ByteString.fromString(answer).concat(END));
     }
@@ -140,7 +140,7 @@ public final class MemberEndpoint {
                 .via(end.flow())
                 .viaMat(connection, Keep.right())
                 .completionTimeout(ANSWERING)
-                .via(Framing.delimiter(END, CallLine.LONGEST, FramingTruncation.DISALLOW))
+                .via(Framing.delimiter(END, CallLine.MAX_LENGTH, FramingTruncation.DISALLOW))
                 .toMat(Sink.headOption(), Keep.both())
                 .withAttributes(ActorAttributes.dispatcher(EventLoopConfigurator.DISPATCHER))
                 .run(system);

@@ -29,7 +29,7 @@ final class HostsFile implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HostsFile.class);
     static final Duration PAUSE = Duration.ofSeconds(10);
     /** With more hosts, writing them again and again would cost more than the seconds that it saves. */
-    private static final int MOST = 20_000;
+    private static final int MAX_COUNT = 20_000;
 
     private static final long UNKNOWN = -1;
     private static final ObjectMapper JSON =
@@ -102,7 +102,7 @@ final class HostsFile implements AutoCloseable {
             return;
         }
         try {
-            List<TerminatorUpdate> known = hosts.count() > MOST ? List.of() : hosts.all();
+            List<TerminatorUpdate> known = hosts.count() > MAX_COUNT ? List.of() : hosts.all();
             WholeFile.replace(file, out -> {
                 for (FabricUpdate.Quiesced router : hosts.quiesced()) {
                     out.write(line(router));

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class OtherControllers {
     private static final Logger LOG = LoggerFactory.getLogger(OtherControllers.class);
     private static final Duration PAUSE = Duration.ofSeconds(2);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final TransportAddress own;
     private final List<TransportAddress> others;
@@ -73,7 +73,7 @@ final class OtherControllers {
         return CompletableFuture.allOf(others.stream()
                         .map(address -> door.call(system, address, new MemberCall.AskNetwork())
                                 .toCompletableFuture()
-                                .orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS))
+                                .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
                         .toArray(CompletableFuture<?>[]::new))
                 .handle((_, failure) -> {
                     if (failure != null) {

@@ -28,8 +28,8 @@ final class BoltFile implements Closeable {
     private static final int BRANCH = 0x01;
     private static final int LEAF = 0x02;
     private static final int BUCKET = 0x01;
-    private static final int SMALLEST_PAGE = 512;
-    private static final int LARGEST_PAGE = 1 << 20;
+    private static final int MIN_PAGE_SIZE = 512;
+    private static final int MAX_PAGE_SIZE = 1 << 20;
     /** A deeper tree would not fit on any disk, so it must be damaged. */
     private static final int DEEPEST = 40;
 
@@ -156,7 +156,7 @@ final class BoltFile implements Closeable {
      */
     private void findRoot() throws IOException {
         Optional<ByteBuffer> newest = meta(0);
-        for (int second = SMALLEST_PAGE; second <= LARGEST_PAGE; second *= 2) {
+        for (int second = MIN_PAGE_SIZE; second <= MAX_PAGE_SIZE; second *= 2) {
             Optional<ByteBuffer> other = meta(second);
             if (other.isPresent() && other.get().getInt(8) == second) {
                 if (newest.isEmpty() || other.get().getLong(48) > newest.get().getLong(48)) {
@@ -181,8 +181,8 @@ final class BoltFile implements Closeable {
         int length = meta.getInt(8);
         boolean whole = meta.getInt(0) == MAGIC
                 && meta.getInt(4) == VERSION
-                && length >= SMALLEST_PAGE
-                && length <= LARGEST_PAGE
+                && length >= MIN_PAGE_SIZE
+                && length <= MAX_PAGE_SIZE
                 && meta.getLong(META) == checksum(meta);
         return whole ? Optional.of(meta) : Optional.empty();
     }

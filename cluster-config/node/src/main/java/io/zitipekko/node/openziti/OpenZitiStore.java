@@ -58,7 +58,7 @@ final class OpenZitiStore {
     private static final int NEWEST = 48;
 
     /** OpenZiti revokes a token at each renewal of a log-in, so a large network has very many of them. */
-    private static final int MOST_REVOKED_TOKENS = 50_000;
+    private static final int MAX_REVOKED_TOKENS = 50_000;
 
     private static final String AUTH_POLICIES = "authentication policies";
 
@@ -184,7 +184,7 @@ final class OpenZitiStore {
                 .sorted(Comparator.comparing(
                                 (Revocation revocation) -> revocation.meta().createdAt())
                         .reversed())
-                .limit(MOST_REVOKED_TOKENS)
+                .limit(MAX_REVOKED_TOKENS)
                 .forEach(all::add);
         all.forEach(revocation -> want(
                 kind, kind + " '" + revocation.id() + "'", _ -> new Change.Put<>(Revocations.TYPE, revocation, null)));

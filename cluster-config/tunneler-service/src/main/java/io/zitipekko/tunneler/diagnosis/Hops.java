@@ -15,7 +15,7 @@ import java.util.function.ObjIntConsumer;
 /** Asks the hops of a circuit in turn, and names their routers. */
 public final class Hops {
 
-    public static final int MOST = 255;
+    public static final int MAX_COUNT = 255;
 
     private Hops() {}
 

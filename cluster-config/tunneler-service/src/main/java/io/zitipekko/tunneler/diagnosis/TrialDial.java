@@ -205,7 +205,7 @@ public final class TrialDial {
             // The first round would also measure the loading of classes.
             Hops.walk(trace, 1, 2, HOP_TIMEOUT, (_, _) -> {});
             // Hop 1 is the circuit's near end, in the same router as hop 2.
-            Hops.walk(trace, 2, Hops.MOST, HOP_TIMEOUT, (hop, _) -> hops.add(hop));
+            Hops.walk(trace, 2, Hops.MAX_COUNT, HOP_TIMEOUT, (hop, _) -> hops.add(hop));
             connections = Foreground.await(ConnectionRows.of(ziti, trace));
             verified = trace.connection().verifiedHost().isPresent();
         }

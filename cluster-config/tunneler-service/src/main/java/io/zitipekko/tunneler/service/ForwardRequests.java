@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * ports. This class decides who may change them, and how long each one lasts. A change that fails leaves nothing behind. Blocks.
  */
 final class ForwardRequests {
-    private static final int MOST_PORTS = 200;
+    private static final int MAX_PORTS = 200;
     private static final int FIRST_UNPRIVILEGED = 1_024;
     private static final String LAST_NUMBER = ". The local port is the last number, as in 192.168.50.10:445:8445";
 
@@ -112,8 +112,8 @@ final class ForwardRequests {
                     + NetworkName.of(rival.get().target()) + " already: remove it with 'forward --remove "
                     + forward.local() + "', or choose another");
         }
-        if (isNew && present.size() >= MOST_PORTS) {
-            throw new CommandFailure("the tunneler has " + MOST_PORTS + " local ports already: remove one");
+        if (isNew && present.size() >= MAX_PORTS) {
+            throw new CommandFailure("the tunneler has " + MAX_PORTS + " local ports already: remove one");
         }
         boolean added = false;
         try {

@@ -14,10 +14,10 @@ public record FrameLimits(long headers, long body, long total) {
     public static final FrameLimits RESULT = ofTotal(1 << 20);
 
     /** The longest known headers have 128 values of 8 KiB. They are copied in one piece, so longer ones are refused. */
-    private static final long LONGEST_HEADERS = (1 << 20) + (64 << 10);
+    private static final long MAX_HEADERS_LENGTH = (1 << 20) + (64 << 10);
 
     /** Limits for peers that have proved their identity. */
     public static FrameLimits ofTotal(long total) {
-        return new FrameLimits(Math.min(total, LONGEST_HEADERS), total, total);
+        return new FrameLimits(Math.min(total, MAX_HEADERS_LENGTH), total, total);
     }
 }

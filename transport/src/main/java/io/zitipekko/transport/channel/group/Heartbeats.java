@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * for them.
  */
 final class Heartbeats {
-    private static final Duration LONGEST_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration MAX_INTERVAL = Duration.ofSeconds(10);
     static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
-    private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(250);
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(250);
 
     /** A peer in doubt has this many checks to send anything. They are counted, so that a pause of this process takes none of them. */
     static final int CHECKS_IN_DOUBT = 5;
@@ -40,13 +40,12 @@ final class Heartbeats {
      */
     Heartbeats(Duration closeAfter, Duration grace) {
         this.closeAfterNanos = Math.max(0, closeAfter.toNanos());
-        this.sendIntervalNanos = closeAfterNanos == 0
-                ? LONGEST_INTERVAL.toNanos()
-                : Math.min(LONGEST_INTERVAL.toNanos(), closeAfterNanos / 3);
+        this.sendIntervalNanos =
+                closeAfterNanos == 0 ? MAX_INTERVAL.toNanos() : Math.min(MAX_INTERVAL.toNanos(), closeAfterNanos / 3);
         long now = System.nanoTime();
         this.nextSend = new AtomicLong(now);
         this.lastSend = now - sendIntervalNanos;
-        this.lastPromptAnswer = now - SHORTEST_INTERVAL.toNanos();
+        this.lastPromptAnswer = now - MIN_INTERVAL.toNanos();
         this.lastResponse = now + grace.toNanos();
     }
 
@@ -79,7 +78,7 @@ final class Heartbeats {
 
     /** Makes the next heartbeat due, so that the next message contains it. Has no effect soon after the last one. */
     void hurry() {
-        long soon = lastSend + SHORTEST_INTERVAL.toNanos();
+        long soon = lastSend + MIN_INTERVAL.toNanos();
         nextSend.updateAndGet(due -> due - soon > 0 ? soon : due);
     }
 
@@ -103,7 +102,7 @@ final class Heartbeats {
 
     /** Whether a heartbeat waits for its answer. True at most a few times a second, so that a flood gets few answers. */
     boolean claimsPromptAnswer() {
-        if (unanswered.get() == null || System.nanoTime() - lastPromptAnswer < SHORTEST_INTERVAL.toNanos() / 2) {
+        if (unanswered.get() == null || System.nanoTime() - lastPromptAnswer < MIN_INTERVAL.toNanos() / 2) {
             return false;
         }
         lastPromptAnswer = System.nanoTime();

@@ -46,7 +46,7 @@ final class HelloAcceptor {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** A ClientHello in many records, and the early data that may follow it. */
-    private static final int MOST_BYTES = 36 << 10;
+    private static final int MAX_BYTES = 36 << 10;
 
     /**
      * A connection whose first message has arrived.
@@ -242,7 +242,7 @@ final class HelloAcceptor {
                 }
                 // To the end, which may follow the hello of a peer that has given up.
                 int count;
-                while ((count = channel.read(scratch.clear())) > 0 && received.size() + count <= MOST_BYTES) {
+                while ((count = channel.read(scratch.clear())) > 0 && received.size() + count <= MAX_BYTES) {
                     received = received.concat(ByteString.fromByteBuffer(scratch.flip()))
                             .compact();
                 }

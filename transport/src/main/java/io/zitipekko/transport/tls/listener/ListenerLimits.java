@@ -35,7 +35,7 @@ public record ListenerLimits(
     /** The heap that each connection may need, with its place in the tables of a node. */
     private static final int HEAP_OF_CONNECTION = 40 * 1024;
 
-    private static final int MOST_CONNECTIONS = 65_536;
+    private static final int MAX_CONNECTIONS = 65_536;
 
     /** What a node may need outside the heap without any connection: classes, code, stacks and buffers. */
     private static final long OUTSIDE_OF_JVM = 512L << 20;
@@ -68,7 +68,7 @@ public record ListenerLimits(
     static int connectionsFor(long heap, long memory) {
         long outside = Math.max(memory - heap - OUTSIDE_OF_JVM, memory / 8);
         long fitting = Math.min(heap / HEAP_OF_CONNECTION, outside / NativeTls.MEMORY_OF_CONNECTION);
-        return (int) Math.min(MOST_CONNECTIONS, fitting);
+        return (int) Math.min(MAX_CONNECTIONS, fitting);
     }
 
     /** The container's limit, if there is one. Unlimited if the runtime cannot tell. */

@@ -18,9 +18,9 @@ import org.apache.pekko.util.ByteString;
  */
 public record ProxyHeader(int length, Optional<InetSocketAddress> client) {
     /** The protocol allows 64 KiB in version 2. The extensions of known load balancers take a few hundred bytes. */
-    static final int LONGEST = 4096;
+    static final int MAX_LENGTH = 4096;
 
-    private static final int LONGEST_LINE = 107;
+    private static final int MAX_LINE_LENGTH = 107;
     private static final int FIXED_PART = 16;
     private static final int LOCAL = 0x20;
     private static final int PROXY = 0x21;
@@ -38,7 +38,7 @@ public record ProxyHeader(int length, Optional<InetSocketAddress> client) {
      */
     public static Optional<ProxyHeader> parse(ByteString received) throws ProtocolException {
         if (received.take(VERSION_1.size()).equals(VERSION_1.take(received.size()))) {
-            return line(received.take(LONGEST_LINE).decodeString(StandardCharsets.ISO_8859_1));
+            return line(received.take(MAX_LINE_LENGTH).decodeString(StandardCharsets.ISO_8859_1));
         }
         if (received.take(VERSION_2.size()).equals(VERSION_2.take(received.size()))) {
             return received.size() < FIXED_PART ? Optional.empty() : binary(received);
@@ -48,12 +48,12 @@ public record ProxyHeader(int length, Optional<InetSocketAddress> client) {
 
     private static Optional<ProxyHeader> line(String start) throws ProtocolException {
         int length = start.indexOf('\n') + 1;
-        if (length == 0 && start.length() < LONGEST_LINE) {
+        if (length == 0 && start.length() < MAX_LINE_LENGTH) {
             return Optional.empty();
         }
         Matcher line = LINE.matcher(start.substring(0, length));
         if (!line.matches()) {
-            throw new ProtocolException("its line is malformed, or longer than " + LONGEST_LINE + " bytes");
+            throw new ProtocolException("its line is malformed, or longer than " + MAX_LINE_LENGTH + " bytes");
         }
         if (line.group(1) == null) {
             return Optional.of(new ProxyHeader(length, Optional.empty()));
@@ -67,7 +67,7 @@ public record ProxyHeader(int length, Optional<InetSocketAddress> client) {
     }
 
     private static Optional<ProxyHeader> binary(ByteString received) throws ProtocolException {
-        ByteBuffer in = received.drop(VERSION_2.size()).take(LONGEST).asByteBuffer();
+        ByteBuffer in = received.drop(VERSION_2.size()).take(MAX_LENGTH).asByteBuffer();
         int command = Byte.toUnsignedInt(in.get());
         int family = Byte.toUnsignedInt(in.get());
         int length = FIXED_PART + Short.toUnsignedInt(in.getShort());
@@ -76,8 +76,9 @@ public record ProxyHeader(int length, Optional<InetSocketAddress> client) {
             throw new ProtocolException("its version or command is unknown");
         }
         int shortest = FIXED_PART + (address.length == 0 ? 0 : 2 * (address.length + Short.BYTES));
-        if (length < shortest || length > LONGEST) {
-            throw new ProtocolException("it has " + length + " bytes (expected: " + shortest + " to " + LONGEST + ")");
+        if (length < shortest || length > MAX_LENGTH) {
+            throw new ProtocolException(
+                    "it has " + length + " bytes (expected: " + shortest + " to " + MAX_LENGTH + ")");
         }
         if (received.size() < length) {
             return Optional.empty();

@@ -61,12 +61,12 @@ public final class CircuitMemory {
         }
 
         private boolean hasRoomForOne(long size) {
-            return size > LONG ? size <= shared.free() : size <= SharedMemory.LEAST_SHARE || !shared.isExhausted();
+            return size > LONG ? size <= shared.free() : size <= SharedMemory.MIN_SHARE || !shared.isExhausted();
         }
 
         /** Whether a payload of this size may wait for a reader that takes nothing now. */
         boolean mayWait(long size) {
-            return size <= Math.max(SharedMemory.LEAST_SHARE, shared.allowance());
+            return size <= Math.max(SharedMemory.MIN_SHARE, shared.allowance());
         }
 
         /** Returns memory that was taken. */

@@ -17,9 +17,9 @@ final class CircuitPath {
     record Left(CircuitEnd.Fabric fabric, CircuitClosed how) {}
 
     /** A frozen router may cost a user 3 s in all, and the new dial may meet it too. */
-    private static final long FIRST_PATIENCE = 1_500_000_000L;
+    private static final long FIRST_TIMEOUT = 1_500_000_000L;
 
-    private static final long LONGEST_PATIENCE = 48_000_000_000L;
+    private static final long MAX_TIMEOUT = 48_000_000_000L;
     /** A controller that has restarted no longer knows the circuit, and never unroutes it. */
     private static final long UNROUTE_WITHIN = 10_000_000_000L;
 
@@ -44,7 +44,7 @@ final class CircuitPath {
     private long helloAt = SendBuffer.NEVER;
     private long stalledAt = SendBuffer.NEVER;
     // It doubles with each resume for a stall, so that an overloaded peer does not get ever more of them.
-    private long patience = FIRST_PATIENCE;
+    private long patience = FIRST_TIMEOUT;
 
     CircuitPath(CircuitId id, CircuitEnd.Fabric fabric, boolean initiator) {
         this.id = id;
@@ -141,7 +141,7 @@ final class CircuitPath {
     /** Something was sent that the other end must answer. */
     void expectAnswer(long now, long roundTrip) {
         if (stalledAt == SendBuffer.NEVER && condition == PathCondition.WORKING && mayResume()) {
-            stalledAt = now + Math.max(initiator ? patience : LONGEST_PATIENCE, 4 * roundTrip);
+            stalledAt = now + Math.max(initiator ? patience : MAX_TIMEOUT, 4 * roundTrip);
         }
     }
 
@@ -171,7 +171,7 @@ final class CircuitPath {
 
     void replace(CircuitId newId, CircuitEnd.Fabric newFabric, long now) {
         if (condition == PathCondition.STALLED) {
-            patience = Math.min(LONGEST_PATIENCE, 2 * patience);
+            patience = Math.min(MAX_TIMEOUT, 2 * patience);
         }
         leave(new CircuitClosed(CircuitClosed.Cause.LOCAL, "the connection has moved to another circuit"));
         id = newId;

@@ -24,7 +24,7 @@ final class LeaseTimes {
     // Each payload pays for some time of renewals. So a connection with a rare keepalive causes none.
     private static final long PAID_BY_PAYLOAD = 2 * SECOND;
     private static final long PAID_TO_START = 3 * SECOND;
-    private static final long PAID_AT_MOST = 15 * SECOND;
+    private static final long MAX_PAID = 15 * SECOND;
 
     /** Stamps count from here, so that none is 0. */
     private final long origin;
@@ -78,7 +78,7 @@ final class LeaseTimes {
 
     void pay(long now, boolean hasPath) {
         if (unpaidPayloads > 0) {
-            paidUntil = Math.min(now + PAID_AT_MOST, Math.max(now, paidUntil) + unpaidPayloads * PAID_BY_PAYLOAD);
+            paidUntil = Math.min(now + MAX_PAID, Math.max(now, paidUntil) + unpaidPayloads * PAID_BY_PAYLOAD);
             unpaidPayloads = 0;
             if (renewAt == NEVER && hasPath && paidUntil - now >= PAID_TO_START) {
                 renewAt = Math.max(now, firstRenewal);

@@ -7,7 +7,7 @@ package io.zitipekko.transport.xgress.end;
  */
 final class Reordering {
     /** Tolerance before anything was learned. */
-    private static final long LEAST = 10_000_000L;
+    private static final long MIN_NANOS = 10_000_000L;
 
     /** An observation counts for one to two of these periods, because paths change. */
     private static final long SPAN = 2_000_000_000L;
@@ -61,6 +61,6 @@ final class Reordering {
      */
     long tolerated(RttEstimator rtt) {
         long seen = Math.max(greatest, greatestBefore);
-        return Math.max(Math.max(LEAST, rtt.smoothed() / 4), Math.min(seen + seen / 4, rtt.timeout(0) / 2));
+        return Math.max(Math.max(MIN_NANOS, rtt.smoothed() / 4), Math.min(seen + seen / 4, rtt.timeout(0) / 2));
     }
 }

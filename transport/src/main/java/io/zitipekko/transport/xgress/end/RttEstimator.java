@@ -15,7 +15,7 @@ final class RttEstimator {
      * Shortest margin. On an even path the variation disappears, and a slightly late acknowledgement would look like a
      * loss.
      */
-    private static final long LEAST_MARGIN = 20_000_000L;
+    private static final long MIN_MARGIN = 20_000_000L;
 
     private static final long TOLERATED_QUEUE = 5_000_000L;
     private static final long LONG_QUEUE = 100_000_000L;
@@ -130,7 +130,7 @@ final class RttEstimator {
 
     /** The retransmission time after {@code backoff} consecutive time-outs without an acknowledgement. */
     long timeout(int backoff) {
-        long base = smoothed == 0 ? start : smoothed + Math.max(4 * variation, Math.max(smoothed, LEAST_MARGIN));
+        long base = smoothed == 0 ? start : smoothed + Math.max(4 * variation, Math.max(smoothed, MIN_MARGIN));
         return Math.min(max, Math.max(min, base) << Math.min(backoff, 16));
     }
 }

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 final class StallWatch {
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1000 * MILLI;
-    private static final long LEAST_PATIENCE = 300 * MILLI;
-    private static final long PATIENCE_WITH_QUEUES = 700 * MILLI;
-    private static final long LONGEST_PAUSE = 300 * SECOND;
+    private static final long MIN_TIMEOUT = 300 * MILLI;
+    private static final long TIMEOUT_WITH_QUEUES = 700 * MILLI;
+    private static final long MAX_PAUSE = 300 * SECOND;
     private static final long FORGIVEN_AFTER = 60 * SECOND;
 
     private sealed interface State {
@@ -85,13 +85,13 @@ final class StallWatch {
             return false;
         }
         // A path that stalls again and again costs more than it gains, so each pause is longer.
-        pause = pause == 0 || now - pausedUntil > FORGIVEN_AFTER ? SECOND : Math.min(LONGEST_PAUSE, 2 * pause);
+        pause = pause == 0 || now - pausedUntil > FORGIVEN_AFTER ? SECOND : Math.min(MAX_PAUSE, 2 * pause);
         pausedUntil = now + pause;
         return true;
     }
 
     private long patience(DirectEnd.Way way) {
-        long withQueues = Math.min(PATIENCE_WITH_QUEUES, 3 * outbound.rtt().smoothed());
-        return Math.max(LEAST_PATIENCE + 2 * way.roundTripNanos(), withQueues);
+        long withQueues = Math.min(TIMEOUT_WITH_QUEUES, 3 * outbound.rtt().smoothed());
+        return Math.max(MIN_TIMEOUT + 2 * way.roundTripNanos(), withQueues);
     }
 }

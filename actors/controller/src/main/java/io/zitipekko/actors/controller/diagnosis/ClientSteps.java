@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** What keeps a client's programs from a service although the network would carry the dial. A step that holds is left out. */
 record ClientSteps(ModelView view, FabricDirectory fabric, Question question, Service service) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
-    private static final int MOST_ROUTERS = 4;
+    private static final int MAX_ROUTERS = 4;
 
     /**
      * @param routers those that the identity is known to be connected to
@@ -95,7 +95,7 @@ record ClientSteps(ModelView view, FabricDirectory fabric, Question question, Se
         // Routers report connections some seconds late, so they are asked. One that does not answer proves nothing.
         CompletionStage<Set<String>> answers = CompletableFuture.completedStage(Set.of());
         for (RouterId router : (routers.isEmpty() ? usable : routers)
-                .stream().limit(MOST_ROUTERS).toList()) {
+                .stream().limit(MAX_ROUTERS).toList()) {
             answers = answers.thenCombine(
                     fabric.inspect(router, List.of(asked), TIMEOUT)
                             .handle((answer, failure) ->

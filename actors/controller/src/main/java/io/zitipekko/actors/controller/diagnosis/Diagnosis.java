@@ -88,7 +88,7 @@ public final class Diagnosis {
     private static final Logger LOG = LoggerFactory.getLogger(Diagnosis.class);
 
     /** Limit on the routers that one question is asked at, or finds paths from. */
-    private static final int MOST_ROUTERS = 16;
+    private static final int MAX_ROUTERS = 16;
 
     private final ControllerSettings settings;
     private final Model model;
@@ -520,7 +520,7 @@ public final class Diagnosis {
         List<RouterId> connected =
                 usable.stream().filter(status.routers()::contains).toList();
         List<RouterId> ingresses = (connected.isEmpty() ? usable : connected)
-                .stream().limit(MOST_ROUTERS).toList();
+                .stream().limit(MAX_ROUTERS).toList();
         Map<String, String> appData = DialTarget.of(view, identity, service, Optional.empty(), question.address())
                 .appData();
         LimitSteps limits = new LimitSteps(view, fabric, identities, question, service);
@@ -634,7 +634,7 @@ public final class Diagnosis {
                 .filter(router -> CircuitAdmission.mayUse(router.id(), service, view)
                         && fabric.router(router.id()).isPresent())
                 .sorted(Comparator.comparing(EdgeRouter::name))
-                .limit(MOST_ROUTERS)
+                .limit(MAX_ROUTERS)
                 .map(router -> way(view, service, router, trials.select(router.id(), dial, Set.of()), api)
                         .toCompletableFuture())
                 .toList();

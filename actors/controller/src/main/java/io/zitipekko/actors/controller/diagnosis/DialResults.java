@@ -43,7 +43,7 @@ final class DialResults {
     private static final List<RefusalCode> OF_THE_CLIENT =
             List.of(RefusalCode.VERIFICATION_REQUIRED, RefusalCode.NOT_SENT);
 
-    private static final int SMALLEST_SWEEP = 1_000;
+    private static final int MIN_SWEEP = 1_000;
 
     /**
      * @param failures since the last success
@@ -66,7 +66,7 @@ final class DialResults {
     /** The terminators with the precedence {@code failed}. */
     private final Set<String> marked = ConcurrentHashMap.newKeySet();
 
-    private volatile int sweepAt = SMALLEST_SWEEP;
+    private volatile int sweepAt = MIN_SWEEP;
 
     DialResults(InstantSource clock) {
         this.clock = clock;
@@ -158,7 +158,7 @@ final class DialResults {
         if (byTerminator.size() + outages.size() > sweepAt) {
             outages.values().removeIf(outage -> !isRecent(outage.begin()));
             byTerminator.values().removeIf(last -> !isRecent(last.time()));
-            sweepAt = Math.max(SMALLEST_SWEEP, 2 * (byTerminator.size() + outages.size()));
+            sweepAt = Math.max(MIN_SWEEP, 2 * (byTerminator.size() + outages.size()));
         }
     }
 

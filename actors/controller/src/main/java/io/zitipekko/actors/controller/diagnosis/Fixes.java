@@ -39,7 +39,7 @@ public record Fixes(ModelView view) {
     /** Commands split roles at commas, mind quotes and strip spaces. Terminals may garble all but printable ASCII. */
     private static final Pattern USABLE = Pattern.compile("(?![- ]|id:|name:)[ -~&&[^,\"\\\\]]+(?<! )");
 
-    private static final int LONGEST_STEM = 60;
+    private static final int MAX_STEM_LENGTH = 60;
 
     public static String line(String... words) {
         return line(List.of(words));
@@ -84,7 +84,7 @@ public record Fixes(ModelView view) {
     /** A name for a file or a new entity. */
     static String stem(String... parts) {
         String stem = String.join("-", parts).replaceAll("[^A-Za-z0-9_.]+", "-").replaceAll("^[-.]+|-$", "");
-        return stem.isEmpty() ? "unnamed" : stem.substring(0, Math.min(stem.length(), LONGEST_STEM));
+        return stem.isEmpty() ? "unnamed" : stem.substring(0, Math.min(stem.length(), MAX_STEM_LENGTH));
     }
 
     <E extends Entity> String unusedName(EntityType<E> type, EntityType.Key<E> byName, String... parts) {

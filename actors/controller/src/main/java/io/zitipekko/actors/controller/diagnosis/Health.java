@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 public final class Health {
 
     /** Followers lag for a moment after each change. */
-    private static final Duration LONGEST_LAG = Duration.ofSeconds(10);
+    private static final Duration MAX_LAG = Duration.ofSeconds(10);
 
     static final int FEW_HOSTS = 3;
 
@@ -114,7 +114,7 @@ public final class Health {
             return Optional.of("has a model that differs from the leader's");
         }
         return told.of(member.id())
-                .or(() -> member.behind().compareTo(LONGEST_LAG) > 0
+                .or(() -> member.behind().compareTo(MAX_LAG) > 0
                         ? Optional.of("has lagged behind the leader for "
                                 + member.behind().toSeconds() + " s")
                         : Optional.empty());

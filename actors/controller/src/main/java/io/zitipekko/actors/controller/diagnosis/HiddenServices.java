@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 final class HiddenServices {
     /** Limit on the services that one is compared with, because each comparison may look at many identities. */
-    private static final int MOST_RIVALS = 8;
+    private static final int MAX_RIVALS = 8;
 
     record Rival(Service service, String address) {
         String text() {
@@ -61,12 +61,12 @@ final class HiddenServices {
     private void add(Service service, Claim claim, List<Service> earlier) {
         for (Service other : earlier) {
             List<Rival> known = rivals.computeIfAbsent(service.id(), _ -> new ArrayList<>(1));
-            if (known.size() < MOST_RIVALS
+            if (known.size() < MAX_RIVALS
                     && known.stream().noneMatch(rival -> rival.service().id().equals(other.id()))) {
                 known.add(new Rival(other, claim.address()));
             }
         }
-        if (earlier.size() < MOST_RIVALS) {
+        if (earlier.size() < MAX_RIVALS) {
             earlier.add(service);
         }
     }

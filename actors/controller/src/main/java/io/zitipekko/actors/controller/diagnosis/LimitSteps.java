@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 record LimitSteps(
         ModelView view, FabricDirectory fabric, LiveIdentities identities, Question question, Service service) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
-    private static final int MOST_ROUTERS = 16;
+    private static final int MAX_ROUTERS = 16;
     private static final String LOW_PORT = "--allow-low-port";
     private static final String TARGET = "--allow-target";
     private static final String LOCAL_TARGET = "--allow-local-target";
@@ -284,7 +284,7 @@ record LimitSteps(
         CompletionStage<String> first = CompletableFuture.completedStage("");
         for (RouterId router : routers.stream()
                 .filter(id -> fabric.router(id).filter(RouterStatus::isOurs).isPresent())
-                .limit(MOST_ROUTERS)
+                .limit(MAX_ROUTERS)
                 .toList()) {
             first = first.thenCombine(
                     fabric.inspect(router, List.of(name), TIMEOUT)

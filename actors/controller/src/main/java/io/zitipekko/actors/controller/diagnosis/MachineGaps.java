@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** The gaps that the model does not know, because they are on a machine. Thread-safe. */
 final class MachineGaps {
     /** Limit on the hosts that one round asks. */
-    private static final int MOST_ASKED = 256;
+    private static final int MAX_ASKED = 256;
 
     private static final Duration FRESH = Duration.ofSeconds(15);
 
@@ -80,7 +80,7 @@ final class MachineGaps {
         view.all(Services.TYPE).stream()
                 .flatMap(service -> ServerHealth.servers(view, fabric, service).stream())
                 .map(server -> server.getFirst())
-                .takeWhile(_ -> hosts.size() < MOST_ASKED)
+                .takeWhile(_ -> hosts.size() < MAX_ASKED)
                 .forEach(terminator -> LimitSteps.answeringHost(view, terminator)
                         .ifPresent(host -> hosts.putIfAbsent(host, terminator.routerId())));
         Set<String> open = ConcurrentHashMap.newKeySet();

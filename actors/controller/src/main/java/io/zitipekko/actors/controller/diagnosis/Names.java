@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** The names of entities in sentences. */
 final class Names {
 
-    private static final int MOST = 3;
+    private static final int MAX_COUNT = 3;
 
     private Names() {}
 
@@ -26,7 +26,7 @@ final class Names {
 
     /** The first few names in order, and the number of the others. */
     static String some(Stream<String> names) {
-        return some(names, MOST);
+        return some(names, MAX_COUNT);
     }
 
     static String some(Stream<String> names, int most) {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** Where the network and a provider no longer agree about people and groups. */
 final class PeopleGaps {
 
-    private static final int MOST = 5;
+    private static final int MAX_COUNT = 5;
 
     private PeopleGaps() {}
 
@@ -54,7 +54,7 @@ final class PeopleGaps {
     }
 
     private static Optional<Gap> waiting(ModelView view) {
-        return FreshLogins.waiting(view, MOST).map(text -> Gaps.Kind.APPROVAL.gap("is needed for " + text));
+        return FreshLogins.waiting(view, MAX_COUNT).map(text -> Gaps.Kind.APPROVAL.gap("is needed for " + text));
     }
 
     private static Stream<String> withoutApp(ModelView view) {
@@ -109,7 +109,7 @@ final class PeopleGaps {
         List<String> all = texts.toList();
         return all.isEmpty()
                 ? Stream.of()
-                : Stream.of(kind.gap(String.join("; ", all.subList(0, Math.min(MOST, all.size())))
-                        + (all.size() > MOST ? "; and " + (all.size() - MOST) + " more" : "")));
+                : Stream.of(kind.gap(String.join("; ", all.subList(0, Math.min(MAX_COUNT, all.size())))
+                        + (all.size() > MAX_COUNT ? "; and " + (all.size() - MAX_COUNT) + " more" : "")));
     }
 }

@@ -48,7 +48,7 @@ import java.util.stream.Stream;
 record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Optional<Identity> lastHost, Instant now) {
 
     /** Limit on the identities that are examined as possible hosts. */
-    private static final int MOST_HOSTS = 100;
+    private static final int MAX_HOSTS = 100;
 
     private Fixes fixes() {
         return new Fixes(view);
@@ -206,7 +206,7 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
         return Stream.concat(
                         lastHost.stream(),
                         view.policies().identities(service.id(), PolicyType.BIND).stream()
-                                .limit(MOST_HOSTS)
+                                .limit(MAX_HOSTS)
                                 .flatMap(id -> view.get(Identities.TYPE, id).stream())
                                 .sorted(Comparator.comparing(Identity::name)))
                 .filter(identity -> may(identity, PolicyType.BIND))

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public record Postures(FabricDirectory fabric, LiveIdentities identities, InstantSource clock) {
     private static final Logger LOG = LoggerFactory.getLogger(Postures.class);
 
-    private static final int MOST_ROUTERS = 16;
+    private static final int MAX_ROUTERS = 16;
     private static final Duration TIMEOUT = Duration.ofMillis(1500);
 
     /** Whether a report of the device shows that it may not dial the service. One that is away keeps its last result. */
@@ -64,7 +64,7 @@ public record Postures(FabricDirectory fabric, LiveIdentities identities, Instan
         view.findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, identity.id()).stream()
                 .filter(session -> only.map(session.id()::equals).orElse(!session.forManagement()))
                 .sorted(Comparator.comparing(identities.snapshots()::lastUsed).reversed())
-                .limit(DeviceReport.MOST)
+                .limit(DeviceReport.MAX_COUNT)
                 .forEach(session -> known.add(new DeviceReport(true, PostureAccess.device(view, session.id()))));
         reported.stream()
                 .filter(device -> only.map(device.session()::equals).orElse(true))
@@ -73,7 +73,7 @@ public record Postures(FabricDirectory fabric, LiveIdentities identities, Instan
                 + identity.id().value()
                 + only.map(id -> " " + id.value()).orElse("");
         CompletionStage<List<DeviceReport>> all = CompletableFuture.completedStage(known);
-        for (RouterId router : routers.distinct().limit(MOST_ROUTERS).toList()) {
+        for (RouterId router : routers.distinct().limit(MAX_ROUTERS).toList()) {
             all = all.thenCombine(
                     devicesAt(router, name),
                     (some, more) -> Stream.concat(some.stream(), more.stream()).toList());

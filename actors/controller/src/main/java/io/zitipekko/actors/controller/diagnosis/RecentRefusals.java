@@ -30,7 +30,7 @@ import java.util.Optional;
  */
 public final class RecentRefusals {
 
-    static final int MOST = 200;
+    static final int MAX_COUNT = 200;
 
     /**
      * @param serviceId empty for a login; {@code service} is empty then, too
@@ -133,7 +133,7 @@ public final class RecentRefusals {
         List<String> pair = List.of(refusal.identityId(), refusal.serviceId());
         latest.remove(pair);
         latest.put(pair, refusal);
-        if (latest.size() > MOST) {
+        if (latest.size() > MAX_COUNT) {
             latest.remove(latest.keySet().iterator().next());
         }
     }

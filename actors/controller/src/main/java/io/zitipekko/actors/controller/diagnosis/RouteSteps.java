@@ -61,7 +61,7 @@ record RouteSteps(
         Service service) {
 
     /** Limit on the hosts that get a trial connection for one question. */
-    private static final int MOST_HOSTS = 4;
+    private static final int MAX_HOSTS = 4;
 
     /** A forwarder without a backend closes well within this. */
     static final Duration HOLD = Duration.ofSeconds(1);
@@ -235,7 +235,7 @@ record RouteSteps(
         Set<TerminatorId> tried = new HashSet<>();
         List<TerminatorSelection.Chosen> others = new ArrayList<>();
         Terminator last = first.terminator();
-        while (others.size() < MOST_HOSTS - 1) {
+        while (others.size() < MAX_HOSTS - 1) {
             tried.add(last.id());
             servers.stream()
                     .filter(server -> server.stream().anyMatch(each -> tried.contains(each.id())))

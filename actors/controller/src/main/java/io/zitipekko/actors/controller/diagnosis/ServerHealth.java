@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  */
 final class ServerHealth {
     /** Limit on the hosts that one round asks. */
-    private static final int MOST_ASKED = 256;
+    private static final int MAX_ASKED = 256;
 
     private static final Duration FRESH = Duration.ofSeconds(15);
 
@@ -139,9 +139,9 @@ final class ServerHealth {
                         .orElse(Instant.MIN))
                 .thenComparing(Suspect::urgency, Comparator.reverseOrder());
         List<Suspect> sorted = suspects.stream().sorted(order).toList();
-        sorted.stream().skip(MOST_ASKED).filter(each -> !each.watched()).forEach(each -> reports.remove(each.id()));
+        sorted.stream().skip(MAX_ASKED).filter(each -> !each.watched()).forEach(each -> reports.remove(each.id()));
         CompletableFuture<Void> round = CompletableFuture.allOf(sorted.stream()
-                .limit(MOST_ASKED)
+                .limit(MAX_ASKED)
                 .map(each -> each.question()
                         .get()
                         .thenAccept(text -> note(each, text))

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * would show only when it is needed.
  */
 record SpareServers(ModelView view, FabricDirectory fabric, TrialDials trials, DialResults dials) {
-    private static final int MOST = 16;
+    private static final int MAX_COUNT = 16;
 
     private record Spare(Service service, List<Terminator> server) {}
 
@@ -52,7 +52,7 @@ record SpareServers(ModelView view, FabricDirectory fabric, TrialDials trials, D
                 // Those that have failed come last, so that they do not keep others from their turn.
                 .sorted(Comparator.comparing(spare ->
                         dials.last(spare.server()).map(DialResults.Last::time).orElse(Instant.MIN)))
-                .limit(MOST)
+                .limit(MAX_COUNT)
                 .map(this::attempt)
                 .toArray(CompletableFuture<?>[]::new));
     }

@@ -10,7 +10,7 @@ final class TrialQuota {
 
     static final int BURST = 30;
     static final Duration INTERVAL = Duration.ofSeconds(1);
-    static final int MOST_AT_ONCE = 256;
+    static final int MAX_AT_ONCE = 256;
 
     private final RateLimit<IdentityId> rate;
     private int running;
@@ -21,7 +21,7 @@ final class TrialQuota {
 
     /** After true, call {@link #finished}. */
     synchronized boolean take(IdentityId caller) {
-        if (running >= MOST_AT_ONCE || !rate.take(caller)) {
+        if (running >= MAX_AT_ONCE || !rate.take(caller)) {
             return false;
         }
         running++;

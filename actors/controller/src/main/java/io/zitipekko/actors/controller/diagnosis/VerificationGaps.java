@@ -17,7 +17,7 @@ import java.util.Set;
 /** The services on which a router can swap the keys of some connections. */
 final class VerificationGaps {
     /** More than {@link Names#some} lists, because each of them needs a decision. */
-    private static final int MOST_IDENTITIES = 100;
+    private static final int MAX_IDENTITIES = 100;
 
     private VerificationGaps() {}
 
@@ -44,7 +44,7 @@ final class VerificationGaps {
                                                 lifters.stream()
                                                         .flatMap(List::stream)
                                                         .distinct(),
-                                                MOST_IDENTITIES)
+                                                MAX_IDENTITIES)
                                         + ": OpenZiti's programs may use each, and it or its peer has no trusted router. If all ends use our client or SDK,"
                                         + " run 'expose SERVICE --verified'. Otherwise name the routers that you trust with 'trusted-routers --add ROUTER', or allow one in the router policies"));
     }

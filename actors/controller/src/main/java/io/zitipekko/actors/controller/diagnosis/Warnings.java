@@ -19,7 +19,7 @@ final class Warnings {
     private static final Duration RESTORE_SHOWN_FOR = Duration.ofDays(7);
 
     /** The routers of a fleet may all have the same mistake. */
-    private static final int MOST_OF_ROUTERS = 20;
+    private static final int MAX_OF_ROUTERS = 20;
 
     private Warnings() {}
 
@@ -29,7 +29,7 @@ final class Warnings {
                 .sorted(Comparator.comparing(EdgeRouter::name))
                 .flatMap(router -> fabric.reportOf(router.id()).mistakes().stream()
                         .map(text -> "router " + Names.quoted(router.name()) + " reports: " + text))
-                .limit(MOST_OF_ROUTERS);
+                .limit(MAX_OF_ROUTERS);
         return Stream.of(
                         Restores.all(view).stream()
                                 .filter(restore -> restore.reasons().isEmpty())

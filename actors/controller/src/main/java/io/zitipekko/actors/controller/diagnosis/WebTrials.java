@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * in.
  */
 public record WebTrials(ModelView view, FabricDirectory fabric) {
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final Duration PAUSE = Duration.ofMillis(200);
 
     /** {@link WebQuestion#FINE}, the host's advice, or empty if none has answered. Never fails. */
@@ -30,7 +30,7 @@ public record WebTrials(ModelView view, FabricDirectory fabric) {
                 given ? app.options().host() : origin.substring("https://".length()),
                 given,
                 app.ca());
-        return ask(app, JSON.valueToTree(question.values()).toString(), System.nanoTime() + PATIENCE.toNanos());
+        return ask(app, JSON.valueToTree(question.values()).toString(), System.nanoTime() + TIMEOUT.toNanos());
     }
 
     /** A host needs a moment to learn of the service. */

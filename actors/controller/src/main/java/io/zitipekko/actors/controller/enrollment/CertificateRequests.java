@@ -15,7 +15,7 @@ import java.util.Set;
  * strong keys of a reasonable size.
  */
 public final class CertificateRequests {
-    private static final int LONGEST = 64 * 1024;
+    private static final int MAX_LENGTH = 64 * 1024;
     private static final Set<Integer> EC_BITS = Set.of(256, 384, 521);
 
     private CertificateRequests() {}
@@ -25,8 +25,8 @@ public final class CertificateRequests {
         if (pem.isBlank()) {
             throw refused("the CSR is empty");
         }
-        if (pem.length() > LONGEST) {
-            throw refused("CSR of " + pem.length() + " characters (expected: at most " + LONGEST + ")");
+        if (pem.length() > MAX_LENGTH) {
+            throw refused("CSR of " + pem.length() + " characters (expected: at most " + MAX_LENGTH + ")");
         }
         Csr csr;
         try {

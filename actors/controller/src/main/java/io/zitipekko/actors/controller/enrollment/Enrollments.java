@@ -60,7 +60,7 @@ public final class Enrollments {
     /** Ours, see {@link OwnRouterEnrollments}. */
     public static final String METHOD_OWN_ROUTER = "ownRouter";
 
-    private static final int LONGEST_TOKEN = 256;
+    private static final int MAX_TOKEN_LENGTH = 256;
     private static final int NAMES_TRIED = 5;
 
     private final Model model;
@@ -421,7 +421,7 @@ public final class Enrollments {
     }
 
     private Enrollment find(String token) {
-        if (token.isEmpty() || token.length() > LONGEST_TOKEN) {
+        if (token.isEmpty() || token.length() > MAX_TOKEN_LENGTH) {
             throw EnrollmentException.invalidToken();
         }
         ModelView view = model.view();

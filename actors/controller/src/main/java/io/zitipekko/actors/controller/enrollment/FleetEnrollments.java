@@ -46,7 +46,7 @@ record FleetEnrollments(
         BoundedWork signing,
         RouterNames names,
         InstantSource clock) {
-    private static final int LONGEST_NAME = 200;
+    private static final int MAX_NAME_LENGTH = 200;
     private static final int MARK = 6;
     private static final int TRIES = 5;
 
@@ -162,7 +162,7 @@ record FleetEnrollments(
                     .findFirst()
                     .orElse(fleet.name());
         }
-        return name.substring(0, Math.min(LONGEST_NAME, name.length()));
+        return name.substring(0, Math.min(MAX_NAME_LENGTH, name.length()));
     }
 
     private static RouterId idOf(FleetId fleet, PublicKey key) {

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class OpenEnrollments {
     private static final Logger LOG = LoggerFactory.getLogger(OpenEnrollments.class);
-    private static final int MOST_NAMED = 20;
+    private static final int MAX_NAMED = 20;
 
     private final String self;
     private final Model model;
@@ -115,13 +115,13 @@ public final class OpenEnrollments {
 
     private static void tell(List<String> replaced) {
         if (!replaced.isEmpty()) {
-            int more = replaced.size() - MOST_NAMED;
+            int more = replaced.size() - MAX_NAMED;
             LOG.warn(
                     "the signing key has changed, so clients will refuse the tokens already distributed"
                             + " for {} pending enrollments: distribute the new tokens (see 'edge list enrollments"
                             + " -j') to {}{}",
                     replaced.size(),
-                    String.join(", ", replaced.subList(0, Math.min(replaced.size(), MOST_NAMED))),
+                    String.join(", ", replaced.subList(0, Math.min(replaced.size(), MAX_NAMED))),
                     more > 0 ? " and " + more + " more" : "");
         }
     }

@@ -44,7 +44,7 @@ public record RouterNames(Supplier<List<String>> controlAddresses, String apiAdd
     private static final Logger LOG = LoggerFactory.getLogger(RouterNames.class);
     private static final Pattern LOOPBACK = Pattern.compile("(tls:)?(127(\\.\\d+){3}|\\[::1]):\\d+");
     private static final Pattern HOST = Pattern.compile("(?:https://|tls:)?(?:\\[([^]]*)]|([^:/]*))");
-    private static final int LONGEST_SHOWN = 253;
+    private static final int MAX_SHOWN_LENGTH = 253;
 
     /** @throws EnrollmentException {@code COULD_NOT_PROCESS_CSR} if a request has a name that this router may not have */
     void check(EdgeRouter router, Requests requests, Entities model, Proposal.Source source) {
@@ -99,7 +99,7 @@ public record RouterNames(Supplier<List<String>> controlAddresses, String apiAdd
     }
 
     private static EnrollmentException refused(EdgeRouter router, String name, String why) {
-        String shown = PlainText.of(name.substring(0, Math.min(name.length(), LONGEST_SHOWN)));
+        String shown = PlainText.of(name.substring(0, Math.min(name.length(), MAX_SHOWN_LENGTH)));
         String command = router.fleet() != null && router.allowedNames().isEmpty()
                 ? "fabric fleet update"
                 : router.transit() ? "edge update transit-router" : "edge update edge-router";

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class FleetDowning extends AbstractBehavior<FleetDowning.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(FleetDowning.class);
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
-    private static final int PATIENCE = 10;
+    private static final int TIMEOUT = 10;
 
     /** Messages of this actor. */
     sealed interface Command {}
@@ -72,7 +72,7 @@ final class FleetDowning extends AbstractBehavior<FleetDowning.Command> {
             return this;
         }
         out.forEach((member, looks) -> {
-            if (looks > PATIENCE) {
+            if (looks > TIMEOUT) {
                 LOG.warn("{} was unreachable for too long: removing it from the actor cluster", member.address());
                 down(member);
             }

@@ -56,7 +56,7 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
     private static final int TICKS_PER_UPDATE = 3;
     private static final long HEARD_NANOS = Duration.ofSeconds(12).toNanos();
     /** Time to hear of the others before the first cluster is formed, and for a new member to be seen by them. */
-    private static final long PATIENCE_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long TIMEOUT_NANOS = Duration.ofSeconds(10).toNanos();
 
     private static final long RETRY_PORT_NANOS = Duration.ofSeconds(30).toNanos();
 
@@ -282,7 +282,7 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
                 .map(ClusterMember::id)
                 .filter(id -> !id.equals(controllers.self()))
                 .count();
-        return first && (heard().count() >= known || System.nanoTime() - startedAt > PATIENCE_NANOS);
+        return first && (heard().count() >= known || System.nanoTime() - startedAt > TIMEOUT_NANOS);
     }
 
     /** After a partition there may be two clusters. The members of the younger one leave it and join the older one. */
@@ -296,7 +296,7 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
             apartSince = 0;
         } else if (apartSince == 0) {
             apartSince = System.nanoTime();
-        } else if (System.nanoTime() - apartSince > PATIENCE_NANOS) {
+        } else if (System.nanoTime() - apartSince > TIMEOUT_NANOS) {
             LOG.info(
                     "leaving this controller's actor cluster to join that of controller {}",
                     home.get().id());

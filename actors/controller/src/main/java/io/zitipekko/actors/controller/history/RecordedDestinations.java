@@ -14,7 +14,7 @@ import java.util.List;
  */
 public record RecordedDestinations(List<String> users, List<OfDestination> destinations, boolean more, long unknown) {
     /** Of one answer. */
-    public static final int MOST = 20_000;
+    public static final int MAX_COUNT = 20_000;
 
     /**
      * @param since only for the users who have reached a destination since then. Their counts run from the start of the history

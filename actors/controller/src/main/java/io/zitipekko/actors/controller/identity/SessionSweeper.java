@@ -55,14 +55,14 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
     private static final Duration SWEEP_EVERY = Duration.ofMinutes(1);
     private static final Duration RETRY = Duration.ofMillis(500);
-    private static final Duration LONGEST_TIMER = Duration.ofDays(100);
+    private static final Duration MAX_TIMER_DELAY = Duration.ofDays(100);
 
     /** Timers miss that the clock was set forward, or that the machine has slept. So it is read this often. */
     private static final Duration READ_CLOCK_EVERY = Duration.ofMillis(500);
     /** After a longer step of the clock, all timers are late. */
     private static final Duration SMALL_STEP = Duration.ofSeconds(2);
     /** After a longer one, sessions may have had no chance to be used. */
-    private static final Duration LONGEST_STEP = SWEEP_EVERY.multipliedBy(3);
+    private static final Duration STEP_TIMEOUT = SWEEP_EVERY.multipliedBy(3);
 
     /** Later deadlines are left to a later sweep. */
     private static final Duration AHEAD = SWEEP_EVERY.multipliedBy(2);
@@ -269,7 +269,7 @@ final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
     private void readClock() {
         Instant before = now;
         now = shared.clock().instant();
-        if (now.isAfter(before.plus(LONGEST_STEP)) || now.isBefore(countedFrom)) {
+        if (now.isAfter(before.plus(STEP_TIMEOUT)) || now.isBefore(countedFrom)) {
             countedFrom = now;
         }
         if (now.isAfter(before.plus(SMALL_STEP))) {
@@ -300,7 +300,7 @@ final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
         if (isDue(id, until)) {
             identities.accept(id, new IdentityProtocol.EndLockout(until, enablings));
             timers.startSingleTimer(new Check(id), RETRY);
-        } else if (since.isAfter(now) && duration.compareTo(LONGEST_TIMER) < 0 && !timers.isTimerActive(served)) {
+        } else if (since.isAfter(now) && duration.compareTo(MAX_TIMER_DELAY) < 0 && !timers.isTimerActive(served)) {
             // The stored end is as wrong as the stored beginning. A timer measures the duration, whatever the clock
             // does.
             timers.startSingleTimer(served, duration);

@@ -57,7 +57,7 @@ public final class OutageWatch extends AbstractBehavior<OutageWatch.Command> {
     static final int LOOKS_OF_A_LOOP = 18;
 
     private static final Logger LOG = LoggerFactory.getLogger(OutageWatch.class);
-    private static final int MOST_NAMES = 20;
+    private static final int MAX_NAMES = 20;
 
     /** The messages of this actor. */
     public sealed interface Command {}
@@ -214,7 +214,7 @@ public final class OutageWatch extends AbstractBehavior<OutageWatch.Command> {
                 trouble.id(),
                 trouble.name(),
                 reason,
-                trouble.services().stream().limit(MOST_NAMES).toList(),
+                trouble.services().stream().limit(MAX_NAMES).toList(),
                 trouble.services().size(),
                 trouble.failing());
     }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * each connection, and no name look-up happens in between. Thread-safe. Its calls block.
  */
 public final class GuardedHttp {
-    private static final Duration LONGEST_IDLE = Duration.ofSeconds(10);
+    private static final Duration MAX_IDLE_TIME = Duration.ofSeconds(10);
 
     private final AddressGuard guard;
     private final Supplier<OkHttpClient> clients;
@@ -62,7 +62,7 @@ public final class GuardedHttp {
                 .proxy(Proxy.NO_PROXY)
                 .socketFactory(sockets)
                 .sslSocketFactory(SystemRoots.tls(trust).getSocketFactory(), trust)
-                .connectionPool(new ConnectionPool(idleConnections, LONGEST_IDLE.toSeconds(), TimeUnit.SECONDS))
+                .connectionPool(new ConnectionPool(idleConnections, MAX_IDLE_TIME.toSeconds(), TimeUnit.SECONDS))
                 .followRedirects(false)
                 .retryOnConnectionFailure(true)
                 // Each call has one timeout for all of these.

@@ -9,5 +9,5 @@ import io.zitipekko.actors.fleet.FleetPort;
  * @param mostRouters largest number of routers in the cluster
  */
 public record FleetSettings(FleetPort port, int mostRouters) {
-    public static final int DEFAULT_MOST_ROUTERS = 50;
+    public static final int DEFAULT_MAX_ROUTERS = 50;
 }

@@ -15,13 +15,13 @@ public record GatewaySettings(
         WebDomain domain, int maxConnections, int maxPeople, Duration idleTimeout, int httpPort, boolean http2) {
     private static final int HEAP_OF_CONNECTION = 128 << 10;
     private static final int HEAP_OF_PERSON = 512 << 10;
-    private static final int FEWEST_STRANGERS = 64;
+    private static final int MIN_STRANGERS = 64;
     private static final int HTTP_PORT = 80;
-    private static final int MOST = 10_000;
+    private static final int MAX_COUNT = 10_000;
 
     /** Connections that have shown no session yet. */
     public int maxStrangers() {
-        return Math.max(maxConnections / 2, FEWEST_STRANGERS);
+        return Math.max(maxConnections / 2, MIN_STRANGERS);
     }
 
     /** With the limits that leave the controller most of this JVM's heap. */
@@ -29,8 +29,8 @@ public record GatewaySettings(
         long heap = Runtime.getRuntime().maxMemory();
         return new GatewaySettings(
                 domain,
-                (int) Math.min(MOST, heap / HEAP_OF_CONNECTION),
-                (int) Math.min(MOST, heap / HEAP_OF_PERSON),
+                (int) Math.min(MAX_COUNT, heap / HEAP_OF_CONNECTION),
+                (int) Math.min(MAX_COUNT, heap / HEAP_OF_PERSON),
                 Duration.ofHours(1),
                 domain.port() == PublicName.HTTPS_PORT ? HTTP_PORT : 0,
                 true);

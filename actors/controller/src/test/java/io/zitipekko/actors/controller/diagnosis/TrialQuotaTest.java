@@ -33,7 +33,7 @@ final class TrialQuotaTest {
         assertThat(IntStream.range(0, 1000)
                         .mapToLong(i -> granted("user" + i, 1))
                         .sum())
-                .isEqualTo(TrialQuota.MOST_AT_ONCE);
+                .isEqualTo(TrialQuota.MAX_AT_ONCE);
 
         quota.finished();
 

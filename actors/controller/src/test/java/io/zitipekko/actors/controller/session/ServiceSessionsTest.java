@@ -464,15 +464,15 @@ class ServiceSessionsTest {
         SessionCertificates.Issued oldest =
                 get(world.sessions.certificates().issue(client, clientCertificate, csr, null));
 
-        for (int i = 0; i < ApiSessionCertificates.MOST - 1; i++) {
+        for (int i = 0; i < ApiSessionCertificates.MAX_COUNT - 1; i++) {
             get(world.sessions.certificates().issue(client, clientCertificate, csr, null));
         }
         SessionCertificates.Issued newest =
                 get(world.sessions.certificates().issue(client, clientCertificate, csr, null));
 
-        assertThat(world.sessions.certificates().of(client)).hasSize(ApiSessionCertificates.MOST);
+        assertThat(world.sessions.certificates().of(client)).hasSize(ApiSessionCertificates.MAX_COUNT);
         assertThat(prints())
-                .hasSize(ApiSessionCertificates.MOST)
+                .hasSize(ApiSessionCertificates.MAX_COUNT)
                 .startsWith(login)
                 .endsWith(newest.certificate().fingerprint())
                 .doesNotContain(oldest.certificate().fingerprint());

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Overlaps {
     /** Of the services with one and the same target, {@link #of} lists no more. */
-    private static final int MOST_EQUAL = 8;
+    private static final int MAX_EQUAL = 8;
 
     private static final Comparator<Overlap> SUREST_FIRST = Comparator.comparing(Overlap::doubt)
             .thenComparing(overlap -> overlap.wider().name())
@@ -135,7 +135,7 @@ public final class Overlaps {
                 Overlap::wider,
                 reaches(narrower)
                         .flatMap(narrow -> Stream.concat(
-                                enclosing(narrow, MOST_EQUAL)
+                                enclosing(narrow, MAX_EQUAL)
                                         .flatMap(wide -> wide.over(narrow).stream())
                                         .filter(Overlap::certain),
                                 ofManyAddresses

@@ -47,7 +47,7 @@ public record Mfa(
     public static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(30);
-    private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
+    private static final Duration MAX_PAUSE = Duration.ofDays(1);
 
     public Mfa {
         recoveryCodes = Immutable.list(recoveryCodes);
@@ -84,7 +84,7 @@ public record Mfa(
     private static Duration pause(int wrong) {
         // 16 doublings already exceed the longest pause. The limit prevents an overflow.
         Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.max(0, Math.min(wrong - FREE_WRONG_CODES, 16)));
-        return pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE;
+        return pause.compareTo(MAX_PAUSE) < 0 ? pause : MAX_PAUSE;
     }
 
     @Override

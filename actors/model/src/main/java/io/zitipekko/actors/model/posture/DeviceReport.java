@@ -25,7 +25,7 @@ public record DeviceReport(boolean connected, DeviceState state) {
     public static final String INSPECTION = "identity-posture:";
 
     /** Limit on the devices in one answer. */
-    public static final int MOST = 8;
+    public static final int MAX_COUNT = 8;
 
     private static final ObjectMapper JSON = new ObjectMapper()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -53,7 +53,7 @@ public record DeviceReport(boolean connected, DeviceState state) {
             return Stream.ofNullable(reports)
                     .flatMap(Arrays::stream)
                     .filter(Objects::nonNull)
-                    .limit(MOST)
+                    .limit(MAX_COUNT)
                     .toList();
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("device reports cannot be read: " + e.getOriginalMessage(), e);

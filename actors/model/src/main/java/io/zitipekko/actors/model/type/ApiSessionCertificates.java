@@ -10,7 +10,7 @@ import java.util.List;
 /** The entity type of API session certificates (protocol/05 section 5.6). */
 public final class ApiSessionCertificates {
     /** Maximum number of certificates of one session. After that a new one replaces the oldest. */
-    public static final int MOST = 100;
+    public static final int MAX_COUNT = 100;
 
     public static final Key<ApiSessionCertificate> BY_API_SESSION = new Key<>(
             "apiSessionId", certificate -> List.of(certificate.apiSessionId().value()));
@@ -22,7 +22,7 @@ public final class ApiSessionCertificates {
                     "api-session-certificates", ApiSessionCertificate.class, ApiSessionCertificateId::new)
             .key(BY_FINGERPRINT)
             .reference(Reference.cascadeGradually(BY_API_SESSION, () -> ApiSessions.TYPE))
-            .crowded(BY_API_SESSION, MOST)
+            .crowded(BY_API_SESSION, MAX_COUNT)
             .build();
 
     private ApiSessionCertificates() {}

@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 /** The entity type of legacy API sessions (protocol/05 section 5). */
 public final class ApiSessions {
     /** Maximum number of sessions of one identity. Enough for a program that logs in 16 times a second. */
-    public static final int MOST = 30_000;
+    public static final int MAX_COUNT = 30_000;
 
     /** Sessions that an identity may have while all sessions together take a third of the heap. */
-    static final int MOST_WHEN_CROWDED = 1000;
+    static final int MAX_WHEN_CROWDED = 1000;
 
     /** The heap that a session needs with its certificate. */
     private static final int HEAP_OF_SESSION = 3 * 1024;
@@ -63,7 +63,7 @@ public final class ApiSessions {
             .key(BY_SIGNER)
             .reference(Reference.cascadeGradually(BY_IDENTITY, () -> Identities.TYPE))
             .reference(Reference.cascadeGradually(BY_AUTHENTICATOR, () -> Authenticators.TYPE))
-            .crowded(BY_IDENTITY, MOST)
+            .crowded(BY_IDENTITY, MAX_COUNT)
             .rules(ApiSessions::check)
             .build();
 
@@ -151,7 +151,7 @@ public final class ApiSessions {
 
     /** Whether an identity may have a further session. */
     static boolean hasRoom(long heap, int all, int ofIdentity) {
-        return ofIdentity < MOST_WHEN_CROWDED || (long) all * HEAP_OF_SESSION < heap / 3;
+        return ofIdentity < MAX_WHEN_CROWDED || (long) all * HEAP_OF_SESSION < heap / 3;
     }
 
     private static void check(ApiSession session, @Nullable ApiSession before, Entities entities) {
@@ -164,7 +164,7 @@ public final class ApiSessions {
             throw new ModelException(
                     Kind.OVERLOADED,
                     "API sessions use a third of the heap, and identity '" + identity + "' has more than "
-                            + MOST_WHEN_CROWDED + ": delete some of them, or give the controllers a larger heap",
+                            + MAX_WHEN_CROWDED + ": delete some of them, or give the controllers a larger heap",
                     "identityId",
                     identity);
         }

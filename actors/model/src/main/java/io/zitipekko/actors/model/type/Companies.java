@@ -17,7 +17,7 @@ public final class Companies {
             EntityType.named("companies", Company.class, CompanyId::new).build();
 
     private static final CompanyId ID = new CompanyId("company");
-    private static final int LONGEST = 60;
+    private static final int MAX_LENGTH = 60;
 
     private Companies() {}
 
@@ -28,11 +28,11 @@ public final class Companies {
 
     /** @param name empty to remove it */
     public static List<Change> rename(String name, Entities entities, Instant now) {
-        if (!name.matches("\\P{Cc}{0," + LONGEST + "}")) {
+        if (!name.matches("\\P{Cc}{0," + MAX_LENGTH + "}")) {
             throw FieldRules.invalid(
                     "name",
-                    FieldRules.shortened(name, LONGEST),
-                    "expected one line of up to " + LONGEST + " characters");
+                    FieldRules.shortened(name, MAX_LENGTH),
+                    "expected one line of up to " + MAX_LENGTH + " characters");
         }
         if (name.equals(name(entities).orElse(""))) {
             return List.of();

@@ -13,7 +13,7 @@ public final class Ephemeral {
     public static final String EXPECTED = "a duration of 10m or more, such as 1h";
 
     /** An idle SDK may call its controller only every five minutes. */
-    private static final Duration SHORTEST = Duration.ofMinutes(10);
+    private static final Duration MIN_DURATION = Duration.ofMinutes(10);
 
     private static final int MAX_LENGTH = 32;
 
@@ -34,7 +34,7 @@ public final class Ephemeral {
         try {
             return text.length() > MAX_LENGTH
                     ? Optional.empty()
-                    : Optional.of(GoDuration.parse(text)).filter(timeout -> timeout.compareTo(SHORTEST) >= 0);
+                    : Optional.of(GoDuration.parse(text)).filter(timeout -> timeout.compareTo(MIN_DURATION) >= 0);
         } catch (IllegalArgumentException noDuration) {
             return Optional.empty();
         }

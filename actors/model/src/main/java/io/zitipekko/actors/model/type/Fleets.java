@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The entity type of fleets. */
 public final class Fleets {
-    public static final int MOST_ROUTERS = 10_000;
+    public static final int MAX_ROUTERS = 10_000;
     /** Hosts in the progress of an operation. Its command writes the progress to the log every five seconds. */
-    public static final int MOST_AWAITED_HOSTS = 500;
+    public static final int MAX_AWAITED_HOSTS = 500;
 
     public static final Key<Fleet> BY_NAME = new Key<>("name", fleet -> FieldRules.optional(fleet.name()));
     public static final Key<Fleet> BY_TOKEN = new Key<>("token", fleet -> FieldRules.optional(fleet.token()));
@@ -31,8 +31,8 @@ public final class Fleets {
         FieldRules.name(fleet.name());
         FieldRules.attributes("roleAttributes", fleet.roleAttributes());
         features.checkAllowedNames(fleet.allowedNames(), before == null ? List.of() : before.allowedNames(), entities);
-        if (fleet.limit() < 1 || fleet.limit() > MOST_ROUTERS) {
-            throw FieldRules.invalid("limit", fleet.limit(), "expected 1 to " + MOST_ROUTERS + " routers");
+        if (fleet.limit() < 1 || fleet.limit() > MAX_ROUTERS) {
+            throw FieldRules.invalid("limit", fleet.limit(), "expected 1 to " + MAX_ROUTERS + " routers");
         }
     }
 }

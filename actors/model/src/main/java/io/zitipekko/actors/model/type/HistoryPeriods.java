@@ -19,9 +19,9 @@ public final class HistoryPeriods {
             .build();
 
     /** A stolen administrator's login must not erase the records of its own work. A shorter period needs the config file. */
-    public static final int FEWEST_DAYS = 7;
+    public static final int MIN_DAYS = 7;
 
-    public static final int MOST_DAYS = 3650;
+    public static final int MAX_DAYS = 3650;
 
     private static final HistoryPeriodId ID = new HistoryPeriodId("history");
 
@@ -33,8 +33,8 @@ public final class HistoryPeriods {
     }
 
     public static List<Change> set(long days, Entities entities, Instant now) {
-        if (days < FEWEST_DAYS || days > MOST_DAYS) {
-            throw FieldRules.invalid("days", days, "expected " + FEWEST_DAYS + " to " + MOST_DAYS);
+        if (days < MIN_DAYS || days > MAX_DAYS) {
+            throw FieldRules.invalid("days", days, "expected " + MIN_DAYS + " to " + MAX_DAYS);
         }
         HistoryPeriod before = entities.get(TYPE, ID).orElse(null);
         Entity.Meta meta = before == null

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The entity type of service sessions that belong to legacy API sessions (protocol/05 section 9). */
 public final class Sessions {
     /** Maximum number of sessions of one identity. A tunneler needs one for each service that it hosts or dials. */
-    public static final int MOST = 50_000;
+    public static final int MAX_COUNT = 50_000;
 
     public static final Key<Session> BY_API_SESSION =
             new Key<>("apiSessionId", session -> List.of(session.apiSessionId().value()));
@@ -25,7 +25,7 @@ public final class Sessions {
             .reference(Reference.cascadeGradually(BY_API_SESSION, () -> ApiSessions.TYPE))
             .reference(Reference.cascadeGradually(BY_IDENTITY, () -> Identities.TYPE))
             .reference(Reference.cascadeGradually(BY_SERVICE, () -> Services.TYPE))
-            .crowded(BY_IDENTITY, MOST)
+            .crowded(BY_IDENTITY, MAX_COUNT)
             .rules(Sessions::check)
             .build();
 

@@ -456,7 +456,7 @@ class AccessRequestsTest {
     @Test
     void aPolicyWithAMistakeIsRefused() {
         commit(put(Samples.fabricService("fabric")));
-        long longest = Grants.LONGEST.toSeconds();
+        long longest = Grants.MAX_DURATION.toSeconds();
         Map.of(
                         "name", POLICY.withName(""),
                         "role 'prod'", POLICY.withServiceRoles(List.of("prod")),

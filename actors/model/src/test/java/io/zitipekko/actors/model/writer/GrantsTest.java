@@ -148,7 +148,7 @@ class GrantsTest {
     @Test
     void refusesWhatExceedsALimit() {
         Grant next = OF_BOB.withId(new GrantId("g3"));
-        Instant latest = THEN.plus(Grants.LONGEST);
+        Instant latest = THEN.plus(Grants.MAX_DURATION);
 
         refused("501 characters", put(Grants.TYPE, next.withReason("x".repeat(501))));
         refused("the reason is empty", put(Grants.TYPE, next.withReason(" ")));

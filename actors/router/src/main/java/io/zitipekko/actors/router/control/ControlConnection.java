@@ -77,7 +77,7 @@ final class ControlConnection extends AbstractBehavior<ControlConnection.Command
     /** Many routers try less often, so that all of them together dial about 50 times a second. */
     private static final Duration PAUSE_PER_ROUTER = Duration.ofMillis(20);
 
-    private static final Duration LONGEST_EAGER = Duration.ofSeconds(10);
+    private static final Duration MAX_EAGER_TIME = Duration.ofSeconds(10);
     private static final Duration EAGER_FOR = Duration.ofSeconds(30);
 
     /** At most 45 seconds with jitter: a controller that returns after hours needs its routers soon, too. */
@@ -277,7 +277,7 @@ final class ControlConnection extends AbstractBehavior<ControlConnection.Command
     }
 
     private static Backoff.Policy eager(int routers) {
-        Duration pause = Collections.min(List.of(PAUSE_PER_ROUTER.multipliedBy(routers), LONGEST_EAGER));
+        Duration pause = Collections.min(List.of(PAUSE_PER_ROUTER.multipliedBy(routers), MAX_EAGER_TIME));
         return pause.compareTo(EAGER.max()) <= 0 ? EAGER : new Backoff.Policy(pause, pause, 1, EAGER.jitter());
     }
 

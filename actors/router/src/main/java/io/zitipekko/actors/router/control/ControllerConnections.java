@@ -228,7 +228,7 @@ public final class ControllerConnections implements ControllerClient {
         }
         MovingRequest request = new MovingRequest(
                 first,
-                asked -> Optional.ofNullable(choose(ControllerPreference.MOST_RESPONSIVE, asked))
+                asked -> Optional.ofNullable(choose(ControllerPreference.MAX_RESPONSIVE, asked))
                         .filter(other -> !other.silent),
                 controller -> controller.channel.request(lane, message, timeout),
                 late,

@@ -142,7 +142,7 @@ public final class FaultReporter implements Faults {
                         .uint64(ControlHeader.CIRCUIT_LIFETIME, how.lifetime().toMillis())
                         .build());
         return send(how.owner(), message)
-                || controllers.send(ControllerPreference.MOST_RESPONSIVE, Lane.DEFAULT, message);
+                || controllers.send(ControllerPreference.MAX_RESPONSIVE, Lane.DEFAULT, message);
     }
 
     private boolean send(ControllerId owner, Message message) {

@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
 public final class RouteHandler {
     private static final Logger LOG = LoggerFactory.getLogger(RouteHandler.class);
     /** Time limit for a route without a valid time limit of its own. */
-    private static final Duration LONGEST = Duration.ofSeconds(30);
+    private static final Duration MAX_DURATION = Duration.ofSeconds(30);
 
     private final Forwarder forwarder;
     private final Map<String, EgressDialer> dialers = new HashMap<>();
@@ -228,7 +228,8 @@ public final class RouteHandler {
     }
 
     private Instant deadline(long nanosLeft) {
-        Duration left = nanosLeft <= 0 || nanosLeft > LONGEST.toNanos() ? LONGEST : Duration.ofNanos(nanosLeft);
+        Duration left =
+                nanosLeft <= 0 || nanosLeft > MAX_DURATION.toNanos() ? MAX_DURATION : Duration.ofNanos(nanosLeft);
         return clock.instant().plus(left);
     }
 

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class TerminatorValidation {
     private static final Logger LOG = LoggerFactory.getLogger(TerminatorValidation.class);
-    private static final Duration LONGEST = Duration.ofSeconds(30);
+    private static final Duration MAX_DURATION = Duration.ofSeconds(30);
 
     /** Bindings of terminators that routers announce themselves. */
     private static final Set<String> ANNOUNCED = Set.of("edge", "tunnel");
@@ -54,7 +54,8 @@ public final class TerminatorValidation {
         CompletableFuture<?>[] checks = wanted.getTerminatorsList().stream()
                 .map(terminator -> check(terminator)
                         .toCompletableFuture()
-                        .completeOnTimeout(new TerminatorState.Undecided(), LONGEST.toMillis(), TimeUnit.MILLISECONDS)
+                        .completeOnTimeout(
+                                new TerminatorState.Undecided(), MAX_DURATION.toMillis(), TimeUnit.MILLISECONDS)
                         .exceptionally(_ -> new TerminatorState.Undecided())
                         .thenAccept(state -> toWire(state, terminator.getMarker())
                                 .ifPresent(wire -> states.put(terminator.getId(), wire))))

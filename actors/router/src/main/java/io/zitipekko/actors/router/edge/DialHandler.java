@@ -249,7 +249,7 @@ final class DialHandler {
                     // Asking does not block, so the timer's own thread does it.
                     Executor later = parts.timers().inlineAfter(delay.get());
                     return CompletableFuture.supplyAsync(
-                                    () -> ask(dial, ControllerPreference.MOST_RESPONSIVE, circuitRequest), later)
+                                    () -> ask(dial, ControllerPreference.MAX_RESPONSIVE, circuitRequest), later)
                             .thenCompose(Function.identity());
                 });
     }

@@ -53,7 +53,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class EdgeConnection implements ChannelHandler, HostChannel, LogSubject {
     private static final Logger LOG = LoggerFactory.getLogger(EdgeConnection.class);
-    private static final int LONGEST_TOKEN = 16 * 1024;
+    private static final int MAX_TOKEN_LENGTH = 16 * 1024;
 
     private static final int MAX_CONNECTIONS = 100_000;
     private static final Duration LAST_REPORT_WITHIN = Duration.ofSeconds(5);
@@ -245,7 +245,7 @@ public final class EdgeConnection implements ChannelHandler, HostChannel, LogSub
                     .flatMap(named -> model.service(new ServiceId(named)).or(() -> model.serviceByName(named)))
                     .map(RouterDataModel.ServiceEntry::id);
         }
-        if (request.body().size() > LONGEST_TOKEN) {
+        if (request.body().size() > MAX_TOKEN_LENGTH) {
             return Optional.empty();
         }
         try {

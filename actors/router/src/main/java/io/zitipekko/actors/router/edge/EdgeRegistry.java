@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
  * lost right does not need a search through all channels. Thread-safe.
  */
 public final class EdgeRegistry {
-    private static final int MOST_READ = 64;
+    private static final int MAX_READ = 64;
 
     private final Set<EdgeConnection> open = ConcurrentHashMap.newKeySet();
     private final Map<IdentityId, Set<EdgeConnection>> byIdentity = new ConcurrentHashMap<>();
@@ -125,7 +125,7 @@ public final class EdgeRegistry {
     /** Whether the identity has bound a service on one of its channels. Many machines may share it, so not all are read. */
     boolean hosts(IdentityId identity) {
         return byIdentity.getOrDefault(identity, Set.of()).stream()
-                .limit(MOST_READ)
+                .limit(MAX_READ)
                 .anyMatch(EdgeConnection::hasBound);
     }
 

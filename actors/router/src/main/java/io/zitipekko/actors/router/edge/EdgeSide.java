@@ -77,7 +77,7 @@ public final class EdgeSide implements AutoCloseable {
     private static final Duration MODEL_ARRIVES = Duration.ofSeconds(15);
 
     private static final Duration RESPONSE_TIME = Duration.ofSeconds(2);
-    private static final int MOST_ASKED = 32;
+    private static final int MAX_ASKED = 32;
 
     /** SDKs also answer the inspection of a connection that they do not have. */
     static final Message PROBE = Message.of(
@@ -216,7 +216,7 @@ public final class EdgeSide implements AutoCloseable {
     public void onSshDigest(Message message) {
         services.subscriptions()
                 .tell(new ServiceSubscriptions.SshChanged(new SshVersion(
-                        message.body().take(SshVersion.LONGEST_DIGEST).utf8String(),
+                        message.body().take(SshVersion.MAX_DIGEST_LENGTH).utf8String(),
                         message.headers().uint64(ControlHeader.DATA_MODEL_INDEX).orElse(0))));
     }
 
@@ -357,7 +357,7 @@ public final class EdgeSide implements AutoCloseable {
     public List<EdgeConnection> channelsOf(String identity) {
         return EntityId.isPossible(identity)
                 ? services.registry().of(new IdentityId(identity)).stream()
-                        .limit(MOST_ASKED)
+                        .limit(MAX_ASKED)
                         .toList()
                 : List.of();
     }

@@ -17,18 +17,18 @@ import java.util.Optional;
 
 /** Serves an SDK's resumable connections while they have no working circuit (protocol/02 section 19). */
 record ResumeHandler(EdgeConnection connection, EdgeServices services) {
-    private static final int LONGEST_ID = 256;
+    private static final int MAX_ID_LENGTH = 256;
 
     /** A host has a new channel, and has left this circuit on an older one. Asks the dialer for another circuit. */
     void stranded(EdgeSession owner, Message message) {
-        String circuit = message.body().take(LONGEST_ID).utf8String();
+        String circuit = message.body().take(MAX_ID_LENGTH).utf8String();
         for (EdgeConnection other : services.registry().of(owner.identityId())) {
             other.hostedRelay(circuit).ifPresent(relay -> relay.tellOtherEnd(PathNotice.MOVE));
         }
     }
 
     void lost(EdgeSession owner, Message report) {
-        Lost.ofLabel(report.body().take(LONGEST_ID).utf8String())
+        Lost.ofLabel(report.body().take(MAX_ID_LENGTH).utf8String())
                 .ifPresent(reason -> services.parts()
                         .refusals()
                         .lost(
@@ -41,7 +41,7 @@ record ResumeHandler(EdgeConnection connection, EdgeServices services) {
     private static String id(Message report, int header) {
         return report.headers()
                 .string(header)
-                .filter(id -> id.length() <= LONGEST_ID)
+                .filter(id -> id.length() <= MAX_ID_LENGTH)
                 .orElse("");
     }
 

@@ -57,7 +57,7 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
     private static final Duration ANSWER = Duration.ofSeconds(5);
     /** Looks without a reachable controller, after which a member starts over. The controllers have removed it by then. */
-    private static final int PATIENCE = 10;
+    private static final int TIMEOUT = 10;
     /** Looks outside the cluster, after which this router warns. Controllers that have just started need some. */
     private static final int WARN_AFTER = 60;
 
@@ -177,7 +177,7 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
         }
         outside++;
         // Pekko itself ends a system that cannot join.
-        if (!members.isEmpty() && ++alone == PATIENCE) {
+        if (!members.isEmpty() && ++alone == TIMEOUT) {
             FleetSystem.end(running);
         }
     }

@@ -28,7 +28,7 @@ final class CircuitInspection {
     /** Controllers wait some seconds for the whole answer. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     /** The state of an end is short. An SDK that sends a longer text must not fill the router's memory. */
-    private static final int LONGEST_STATE = 16 << 10;
+    private static final int MAX_STATE_LENGTH = 16 << 10;
 
     private CircuitInspection() {}
 
@@ -85,7 +85,7 @@ final class CircuitInspection {
 
     /** The state in an SDK's answer; empty if there is none. */
     private static Optional<ObjectNode> state(String name, @Nullable Message answer) {
-        if (answer == null || answer.body().size() > LONGEST_STATE) {
+        if (answer == null || answer.body().size() > MAX_STATE_LENGTH) {
             return Optional.empty();
         }
         try {

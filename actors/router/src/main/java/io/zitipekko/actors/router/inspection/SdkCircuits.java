@@ -33,9 +33,9 @@ final class SdkCircuits {
     private static final Duration TIMEOUT = Duration.ofMillis(4800);
 
     /** An SDK that sends a longer answer must not fill the router's memory. */
-    private static final int LONGEST_ANSWER = 64 << 10;
+    private static final int MAX_ANSWER_LENGTH = 64 << 10;
 
-    private static final int LONGEST_CIRCUIT = 4 << 10;
+    private static final int MAX_CIRCUIT_LENGTH = 4 << 10;
 
     private final Forwarder forwarder;
 
@@ -76,7 +76,7 @@ final class SdkCircuits {
             if (message == null) {
                 return new Answer(null, failure == null ? "no response" : Explanation.of(failure));
             }
-            if (message.body().size() > LONGEST_ANSWER + (long) LONGEST_CIRCUIT * expected) {
+            if (message.body().size() > MAX_ANSWER_LENGTH + (long) MAX_CIRCUIT_LENGTH * expected) {
                 return new Answer(
                         null, "the response has " + message.body().size() + " bytes for " + expected + " circuits");
             }

@@ -20,7 +20,7 @@ final class SdkLimits {
     /** Shorter than the controller waits. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    private static final int LONGEST_RESPONSE = 8 << 10;
+    private static final int MAX_RESPONSE_LENGTH = 8 << 10;
 
     private SdkLimits() {}
 
@@ -42,7 +42,7 @@ final class SdkLimits {
 
     private static String reason(Message response, LimitQuestion question) {
         try {
-            return response.body().size() > LONGEST_RESPONSE
+            return response.body().size() > MAX_RESPONSE_LENGTH
                     ? ""
                     : JSON.readTree(response.bodyText())
                             .path("values")

@@ -47,7 +47,7 @@ public final class RouterVerifier {
         }
         return controllers
                 .request(
-                        ControllerPreference.MOST_RESPONSIVE,
+                        ControllerPreference.MAX_RESPONSIVE,
                         Lane.DEFAULT,
                         ControlMessages.of(
                                 ControlContentType.VERIFY_ROUTER,

@@ -15,7 +15,7 @@ import java.util.Optional;
  * Thread-safe.
  */
 final class SplitHalves {
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(30);
     private static final int MAX_WAITING = 256;
 
     record Half(boolean isPayloads, Channel channel, LinkHandler handler) {}
@@ -51,7 +51,7 @@ final class SplitHalves {
     }
 
     private void dropStale() {
-        Instant oldest = clock.instant().minus(LONGEST_WAIT);
+        Instant oldest = clock.instant().minus(MAX_WAIT);
         for (Iterator<Waiting> i = waiting.values().iterator(); i.hasNext(); ) {
             Waiting w = i.next();
             if (w.since().isBefore(oldest)) {

@@ -135,7 +135,7 @@ final class ServiceDials {
         Duration longest = parts.circuitTimeout();
         return parts.controllers()
                 .request(
-                        ControllerPreference.MOST_RESPONSIVE,
+                        ControllerPreference.MAX_RESPONSIVE,
                         Lane.HIGH,
                         Message.of(
                                 ControlContentType.CREATE_TUNNEL_CIRCUIT_V2_REQUEST,

@@ -47,7 +47,7 @@ public record TunnelParts(
                 certificate,
                 query -> controllers
                         .request(
-                                ControllerPreference.MOST_RESPONSIVE,
+                                ControllerPreference.MAX_RESPONSIVE,
                                 Lane.HIGH,
                                 query.toMessage(),
                                 circuitTimeout,

@@ -137,7 +137,7 @@ final class ControllerConnectionsTest {
         ControllerId slow = connect("slow", CompletableFuture.completedFuture(ANSWER));
         connections.measured(slow, Duration.ofSeconds(2));
 
-        request(ControllerPreference.MOST_RESPONSIVE).join();
+        request(ControllerPreference.MAX_RESPONSIVE).join();
 
         assertThat(asked).containsExactly("slow");
     }
@@ -148,7 +148,7 @@ final class ControllerConnectionsTest {
         connections.measured(connect("dying", dying), Duration.ofMillis(1));
         connect("other", CompletableFuture.completedFuture(ANSWER));
 
-        CompletableFuture<Message> answer = request(ControllerPreference.MOST_RESPONSIVE);
+        CompletableFuture<Message> answer = request(ControllerPreference.MAX_RESPONSIVE);
         dying.completeExceptionally(new ChannelClosedException("killed"));
 
         assertThat(answer).isCompletedWithValue(ANSWER);
@@ -164,7 +164,7 @@ final class ControllerConnectionsTest {
         connections.measured(other, Duration.ofMillis(5));
         List<Message> late = new ArrayList<>();
         CompletableFuture<Message> answer = connections
-                .request(ControllerPreference.MOST_RESPONSIVE, Lane.HIGH, REQUEST, Duration.ofSeconds(30), late::add)
+                .request(ControllerPreference.MAX_RESPONSIVE, Lane.HIGH, REQUEST, Duration.ofSeconds(30), late::add)
                 .toCompletableFuture();
 
         assertThat(answer).isNotDone();
@@ -174,7 +174,7 @@ final class ControllerConnectionsTest {
         assertThat(asked).containsExactly("frozen", "other");
         frozen.complete(REQUEST);
         assertThat(late).containsExactly(REQUEST);
-        request(ControllerPreference.MOST_RESPONSIVE).join();
+        request(ControllerPreference.MAX_RESPONSIVE).join();
         assertThat(asked).endsWith("other");
     }
 
@@ -214,7 +214,7 @@ final class ControllerConnectionsTest {
 
     private CompletableFuture<Message> dial() {
         return connections
-                .request(ControllerPreference.MOST_RESPONSIVE, Lane.HIGH, REQUEST, Duration.ofSeconds(30), _ -> {})
+                .request(ControllerPreference.MAX_RESPONSIVE, Lane.HIGH, REQUEST, Duration.ofSeconds(30), _ -> {})
                 .toCompletableFuture();
     }
 
@@ -262,7 +262,7 @@ final class ControllerConnectionsTest {
         connect("other", CompletableFuture.completedFuture(ANSWER));
         connections.measured(first, Duration.ofMillis(1));
         CompletableFuture<Message> answer = connections
-                .request(ControllerPreference.MOST_RESPONSIVE, Lane.HIGH, REQUEST, Duration.ofSeconds(30), _ -> {})
+                .request(ControllerPreference.MAX_RESPONSIVE, Lane.HIGH, REQUEST, Duration.ofSeconds(30), _ -> {})
                 .toCompletableFuture();
 
         connections.measured(first, Duration.ofMillis(1));
@@ -278,7 +278,7 @@ final class ControllerConnectionsTest {
         connections.measured(connect("dying", dying), Duration.ofMillis(1));
         connections.measured(connect("second", new CompletableFuture<>()), Duration.ofMillis(2));
         connections.measured(connect("third", new CompletableFuture<>()), Duration.ofMillis(3));
-        connections.request(ControllerPreference.MOST_RESPONSIVE, Lane.HIGH, REQUEST, Duration.ofSeconds(30), _ -> {});
+        connections.request(ControllerPreference.MAX_RESPONSIVE, Lane.HIGH, REQUEST, Duration.ofSeconds(30), _ -> {});
         List<Runnable> first = List.copyOf(waiting);
 
         closed.add("dying");
@@ -295,7 +295,7 @@ final class ControllerConnectionsTest {
         connections.measured(connect("dying", dying), Duration.ofMillis(2));
         connections.measured(connect("third", CompletableFuture.completedFuture(ANSWER)), Duration.ofMillis(3));
         CompletableFuture<Message> answer = connections
-                .request(ControllerPreference.MOST_RESPONSIVE, Lane.HIGH, REQUEST, Duration.ofSeconds(30), _ -> {})
+                .request(ControllerPreference.MAX_RESPONSIVE, Lane.HIGH, REQUEST, Duration.ofSeconds(30), _ -> {})
                 .toCompletableFuture();
         threeSecondsLater();
 
@@ -313,7 +313,7 @@ final class ControllerConnectionsTest {
         closed.add("ctrl1");
 
         for (ControllerPreference preference : List.of(
-                ControllerPreference.MOST_RESPONSIVE,
+                ControllerPreference.MAX_RESPONSIVE,
                 ControllerPreference.LEADER,
                 ControllerPreference.only(controller))) {
             assertThatThrownBy(request(preference)::join).hasCauseInstanceOf(NoControllerException.class);

@@ -44,7 +44,7 @@ final class FaultReporterTest {
     @Test
     void tellsTheOwnerOfAClosedEnd() throws Exception {
         reachable.add(ControllerPreference.only(OWNER));
-        reachable.add(ControllerPreference.MOST_RESPONSIVE);
+        reachable.add(ControllerPreference.MAX_RESPONSIVE);
 
         reporter.ended(new CircuitId("c"), OWNER, true, Duration.ZERO);
 
@@ -56,11 +56,11 @@ final class FaultReporterTest {
 
     @Test
     void tellsAnotherControllerWhileTheOwnerIsAway() {
-        reachable.add(ControllerPreference.MOST_RESPONSIVE);
+        reachable.add(ControllerPreference.MAX_RESPONSIVE);
 
         reporter.ended(new CircuitId("c"), OWNER, false, Duration.ZERO);
 
-        assertThat(told).containsExactly(ControllerPreference.MOST_RESPONSIVE);
+        assertThat(told).containsExactly(ControllerPreference.MAX_RESPONSIVE);
         assertThat(later).isEmpty();
     }
 

@@ -38,7 +38,7 @@ public final class HostConfigs {
     public static final List<String> TYPES = List.of(HOST_2, HOST_1, SERVER);
 
     /** Shorter intervals would only cost work. */
-    private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(100);
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
 
     private HostConfigs() {}
 
@@ -163,7 +163,7 @@ public final class HostConfigs {
         Duration interval = GoDuration.parse(json.path("interval").asText());
         return new HealthCheck(
                 probe,
-                interval.compareTo(SHORTEST_INTERVAL) < 0 ? SHORTEST_INTERVAL : interval,
+                interval.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : interval,
                 GoDuration.parse(json.path("timeout").asText()),
                 each(json.path("actions")).map(HostConfigs::action).toList());
     }

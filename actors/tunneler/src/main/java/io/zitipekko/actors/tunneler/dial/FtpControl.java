@@ -22,7 +22,7 @@ import org.apache.pekko.util.ByteString;
 /**
  * Reads along on one FTP control connection. A server answers PASV with its own address, which a program that has dialed a service's
  * name cannot reach. So that address becomes the dialed one. Other bytes pass as they are, as do all after the start of TLS. Runs in
- * one stream, and holds back at most one line of {@value #LONGEST_LINE} bytes.
+ * one stream, and holds back at most one line of {@value #MAX_LINE_LENGTH} bytes.
  *
  * <pre>
  *   program ~&gt; commands ~&gt; circuit ~&gt; replies ~&gt; program
@@ -30,7 +30,7 @@ import org.apache.pekko.util.ByteString;
  */
 final class FtpControl {
     private static final Set<Integer> PORTS = Set.of(21, 2121);
-    private static final int LONGEST_LINE = 256;
+    private static final int MAX_LINE_LENGTH = 256;
 
     private static final Pattern GREETING = Pattern.compile("[12]20[ -]");
     private static final String TLS_BEGINS = "234 ";
@@ -90,7 +90,7 @@ final class FtpControl {
         // Another protocol may never end its line.
         Matcher greeting = GREETING.matcher(line);
         done |= !greeted && !greeting.lookingAt() && !greeting.hitEnd();
-        if (done || line.length() > LONGEST_LINE) {
+        if (done || line.length() > MAX_LINE_LENGTH) {
             out.append(line);
             line = "";
         }
@@ -100,7 +100,7 @@ final class FtpControl {
     private String reply(String reply) {
         done = greeted ? reply.startsWith(TLS_BEGINS) : !GREETING.matcher(reply).lookingAt();
         greeted = true;
-        if (done || reply.length() > LONGEST_LINE) {
+        if (done || reply.length() > MAX_LINE_LENGTH) {
             return reply;
         }
         Matcher extended = EXTENDED_PASSIVE.matcher(reply);

@@ -39,12 +39,12 @@ public final class OverlayQueries {
     static final int MAX_KEPT = 2_048;
     private static final int MAX_KEPT_BYTES = 2_048;
     /** Less than the 5 s after which programs ask again. An answer that comes later is kept for the next query. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
     /** For this time after a silence, no query waits for the host. */
     private static final Duration AFTER_SILENCE = Duration.ofSeconds(30);
 
     private static final Duration MINUTE = Duration.ofSeconds(NameServer.TTL_SECONDS);
-    private static final Duration LONGEST_STALE = Duration.ofDays(1);
+    private static final Duration MAX_STALENESS = Duration.ofDays(1);
 
     /**
      * @param answer empty if the host cannot or may not tell
@@ -96,7 +96,7 @@ public final class OverlayQueries {
         Instant now = clock.instant();
         Question question = new Question(zone.key(), name, type, form);
         Kept last = kept.get(question);
-        Duration left = last == null ? LONGEST_STALE.negated() : Duration.between(now, last.expires());
+        Duration left = last == null ? MAX_STALENESS.negated() : Duration.between(now, last.expires());
         // More than a minute is left if the clock was set back.
         if (last != null && left.compareTo(Duration.ZERO) > 0 && left.compareTo(MINUTE) <= 0) {
             return CompletableFuture.completedStage(
@@ -113,7 +113,7 @@ public final class OverlayQueries {
         if (isWithin(now, known.silentUntil)) {
             answer = CompletableFuture.failedStage(new ResolverConnection.Silence());
         }
-        return last == null || left.compareTo(LONGEST_STALE.negated()) <= 0
+        return last == null || left.compareTo(MAX_STALENESS.negated()) <= 0
                 ? answer
                 : answer.exceptionally(_ -> new Found(last.answer(), HostAnswer.BRIEF_TTL_SECONDS));
     }
@@ -143,7 +143,7 @@ public final class OverlayQueries {
         }
         long replies = known.replies;
         CompletableFuture<Found> inTime = new CompletableFuture<>();
-        Timers.Timer timer = Timers.of(system).once(PATIENCE, () -> {
+        Timers.Timer timer = Timers.of(system).once(TIMEOUT, () -> {
             late(known, replies);
             inTime.completeExceptionally(new ResolverConnection.Silence());
         });

@@ -43,7 +43,7 @@ public final class Upstreams implements Forwarding {
     /** Less than the 5 s after which glibc asks its next name server. */
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
     /** After this time the next server is asked as well. */
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration NEXT_SERVER_DELAY = Duration.ofSeconds(1);
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -177,7 +177,7 @@ public final class Upstreams implements Forwarding {
             }
             Upstream server = order.get(asked++);
             if (asked < order.size()) {
-                after(PATIENCE, () -> askNext(index + 1));
+                after(NEXT_SERVER_DELAY, () -> askNext(index + 1));
             }
             // An exception here would keep the query's place for good.
             var _ = CompletableFuture.completedStage(server.address())

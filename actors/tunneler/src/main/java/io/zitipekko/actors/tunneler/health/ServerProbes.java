@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 
 /** Looks at servers once. Thread-safe. */
 public final class ServerProbes {
-    private static final int LARGEST_ANSWER = 256 << 10;
+    private static final int MAX_ANSWER_SIZE = 256 << 10;
     private static final int MAX_REDIRECTS = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerProbes.class);
@@ -186,7 +186,7 @@ public final class ServerProbes {
                 return Optional.of("status " + response.code() + " (expected: " + wanted.expectedStatus() + ")");
             }
             return wanted.expectedText().isEmpty()
-                            || response.peekBody(LARGEST_ANSWER).string().contains(wanted.expectedText())
+                            || response.peekBody(MAX_ANSWER_SIZE).string().contains(wanted.expectedText())
                     ? Optional.empty()
                     : Optional.of("the response lacks the expected text");
         } catch (SSLException e) {

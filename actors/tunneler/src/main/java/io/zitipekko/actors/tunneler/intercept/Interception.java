@@ -69,8 +69,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class Interception {
     private static final Logger LOG = LoggerFactory.getLogger(Interception.class);
-    private static final Duration LONGEST_STEP = Duration.ofSeconds(3);
-    private static final Duration LONGEST_TEST = Duration.ofSeconds(25);
+    private static final Duration STEP_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration TEST_TIMEOUT = Duration.ofSeconds(25);
     private static final MachineProblems SLOW_TEST = new MachineProblems(
             Map.of(), List.of("this machine's name lookups time out: check its name servers and its firewall"));
 
@@ -198,7 +198,7 @@ public final class Interception {
                 .handle((_, _) -> watch.testFully(service))
                 .thenCompose(Function.identity())
                 .toCompletableFuture()
-                .completeOnTimeout(SLOW_TEST, LONGEST_TEST.toMillis(), TimeUnit.MILLISECONDS);
+                .completeOnTimeout(SLOW_TEST, TEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Completes when all is undone: after {@link #close}, or after a failure, which is logged. */
@@ -332,7 +332,7 @@ public final class Interception {
     private static void awaitBriefly(CompletionStage<?> step) {
         step.handle((_, _) -> Done.done())
                 .toCompletableFuture()
-                .completeOnTimeout(Done.done(), LONGEST_STEP.toMillis(), TimeUnit.MILLISECONDS)
+                .completeOnTimeout(Done.done(), STEP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }
 }

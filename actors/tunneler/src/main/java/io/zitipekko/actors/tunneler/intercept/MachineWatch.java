@@ -44,8 +44,8 @@ import org.slf4j.LoggerFactory;
 final class MachineWatch {
     private static final Logger LOG = LoggerFactory.getLogger(MachineWatch.class);
     private static final Duration TICK = Duration.ofSeconds(1);
-    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(5);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(5);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(20);
     /** The tests take about a hundredth of the time. */
     private static final int PAUSE_FACTOR = 100;
 
@@ -183,7 +183,7 @@ final class MachineWatch {
         if (due || changed) {
             test(current);
             long pause = PAUSE_FACTOR * (System.nanoTime() - start);
-            nextTest = System.nanoTime() + Math.max(SHORTEST_PAUSE.toNanos(), Math.min(LONGEST_PAUSE.toNanos(), pause));
+            nextTest = System.nanoTime() + Math.max(MIN_PAUSE.toNanos(), Math.min(MAX_PAUSE.toNanos(), pause));
         }
     }
 

@@ -36,7 +36,7 @@ public final class SandboxedCommand implements AutoCloseable {
     /** What a command sends just before its exit may still be in the kernel. */
     private static final Duration MOMENT = Duration.ofMillis(100);
 
-    private static final Duration LONGEST_DRAIN = Duration.ofSeconds(10);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
 
     private final Dials dials;
     private final Timers timers;
@@ -95,7 +95,7 @@ public final class SandboxedCommand implements AutoCloseable {
                                 ? CompletableFuture.<Void>completedFuture(null)
                                 : CompletableFuture.allOf(sending.values().toArray(CompletableFuture<?>[]::new))
                                         .thenCompose(_ -> moment()))
-                        .completeOnTimeout(null, LONGEST_DRAIN.toMillis(), TimeUnit.MILLISECONDS)
+                        .completeOnTimeout(null, DRAIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                         .thenApply(_ -> code));
     }
 

@@ -51,7 +51,7 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
     /** The terminators follow the table of services by a moment. */
     private static final Duration AFTER_CHANGE = Duration.ofMillis(50);
     /** How long new rules wait for the address of a new node, which they must not intercept. */
-    private static final Duration LONGEST_WAIT = Duration.ofMillis(500);
+    private static final Duration MAX_WAIT = Duration.ofMillis(500);
 
     private static final Duration LOOK_UP_EVERY = Duration.ofSeconds(30);
 
@@ -251,7 +251,7 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
         for (String host : hosts) {
             if (nodeAddresses.putIfAbsent(host, List.of()) == null) {
                 awaited.add(host);
-                timers.startSingleTimer(Signal.STOP_WAITING, LONGEST_WAIT);
+                timers.startSingleTimer(Signal.STOP_WAITING, MAX_WAIT);
                 lookUp(host);
             }
         }

@@ -19,7 +19,7 @@ public record Membership(String key, List<String> roots, List<String> controller
     private static final Set<String> USUAL =
             Set.of("ziti", "net", "vpn", "www", "ctrl", "controller", "edge", "api", "server");
 
-    private static final int LONGEST_NAME = 32;
+    private static final int MAX_NAME_LENGTH = 32;
 
     boolean isUnreadable() {
         return controllers.isEmpty();
@@ -39,7 +39,7 @@ public record Membership(String key, List<String> roots, List<String> controller
                                 .limit(labels.size() - 1L)
                                 .filter(label -> !USUAL.contains(label.replaceAll("[0-9-]+$", ""))),
                         labels.stream());
-        return choices.map(label -> label.substring(0, Math.min(label.length(), LONGEST_NAME))
+        return choices.map(label -> label.substring(0, Math.min(label.length(), MAX_NAME_LENGTH))
                         .replaceAll("[^a-z0-9]+", "-")
                         .replaceAll("^-|-$", ""))
                 .filter(label -> !label.isEmpty())

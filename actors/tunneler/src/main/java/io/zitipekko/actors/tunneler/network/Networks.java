@@ -40,7 +40,7 @@ public final class Networks {
     static final Duration GRACE = Duration.ofSeconds(10);
 
     /** How many names a network keeps that it no longer offers. Beyond this, it loses the oldest. */
-    static final int MOST_WITHDRAWN = 20_000;
+    static final int MAX_WITHDRAWN = 20_000;
 
     /** A network while the engine runs. */
     private static final class Joined {
@@ -471,12 +471,12 @@ public final class Networks {
     }
 
     private void forgetWithdrawn(Joined of, Set<Name> offered) {
-        if (owners.size() > MOST_WITHDRAWN) {
+        if (owners.size() > MAX_WITHDRAWN) {
             List<Name> withdrawn = owners.entrySet().stream()
                     .filter(name -> name.getValue().equals(of.name()) && !offered.contains(name.getKey()))
                     .map(Map.Entry::getKey)
                     .toList();
-            withdrawn.subList(0, Math.max(0, withdrawn.size() - MOST_WITHDRAWN)).forEach(owners::remove);
+            withdrawn.subList(0, Math.max(0, withdrawn.size() - MAX_WITHDRAWN)).forEach(owners::remove);
             of.aliased.removeIf(host -> Owners.aliasIn(of.name(), host)
                     .map(Name::host)
                     .filter(owners::containsKey)

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DatagramPort {
     /** Limit on the senders of one port. */
-    static final int MOST_SENDERS = 1_000;
+    static final int MAX_SENDERS = 1_000;
     /** A sender keeps its place for this time, because anybody can invent addresses, and answers need time. */
     private static final Duration KEPT = Duration.ofSeconds(1);
 

@@ -22,9 +22,9 @@ import org.apache.pekko.stream.javadsl.Flow;
 /** Lets only the clients of a port's users pass, and reports the others. It asks the kernel on threads that may block. */
 record PortGuard(PortUsers users, String service, Dials dials, Executor blocking) {
     /** Further clients wait in the backlog. */
-    private static final int MOST_CHECKS = 8;
+    private static final int MAX_CHECKS = 8;
     /** Further datagrams wait in the socket. */
-    private static final int MOST_DATAGRAMS = 64;
+    private static final int MAX_DATAGRAMS = 64;
 
     static PortGuard of(ClassicActorSystemProvider system, PortUsers users, String service, Dials dials) {
         return new PortGuard(
@@ -39,7 +39,7 @@ record PortGuard(PortUsers users, String service, Dials dials, Executor blocking
         Flow<AcceptedSocket, AcceptedSocket, NotUsed> all = Flow.create();
         return users.guards(port)
                 ? all.mapAsyncUnordered(
-                                MOST_CHECKS, socket -> CompletableFuture.supplyAsync(() -> admitted(socket), blocking))
+                                MAX_CHECKS, socket -> CompletableFuture.supplyAsync(() -> admitted(socket), blocking))
                         .mapConcat(admitted -> admitted)
                 : all;
     }
@@ -56,7 +56,7 @@ record PortGuard(PortUsers users, String service, Dials dials, Executor blocking
     <T> Flow<T, T, NotUsed> datagrams(InetAddress port, Function<T, Client> sender) {
         Flow<T, T, NotUsed> all = Flow.create();
         return users.guards(port)
-                ? all.<List<T>>batch(MOST_DATAGRAMS, first -> new ArrayList<>(List.of(first)), (batch, next) -> {
+                ? all.<List<T>>batch(MAX_DATAGRAMS, first -> new ArrayList<>(List.of(first)), (batch, next) -> {
                             batch.add(next);
                             return batch;
                         })

@@ -59,7 +59,7 @@ public final class PortOpener {
                 client -> dials.named(port.service(), port.dialing(client));
         Protocol protocol = Protocol.of(port.bind().type());
         CompletionStage<OpenPort> opened = protocol == Protocol.UDP
-                ? new DatagramPort(system, dials, port.service(), circuits, udpIdle, DatagramPort.MOST_SENDERS)
+                ? new DatagramPort(system, dials, port.service(), circuits, udpIdle, DatagramPort.MAX_SENDERS)
                         .open(at, guard)
                 : connections(system, circuits, at, guard);
         return opened.thenApply(open -> {

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * or unusable, an SDK may be the host, so that forbids nothing.
  */
 public final class ServiceReach {
-    private static final int MOST_SHOWN = 3;
+    private static final int MAX_SHOWN = 3;
 
     private final Service service;
     /** What this machine calls it. */
@@ -192,8 +192,8 @@ public final class ServiceReach {
     }
 
     private static String some(List<?> values) {
-        return values.stream().limit(MOST_SHOWN).map(Object::toString).collect(Collectors.joining(", "))
-                + (values.size() > MOST_SHOWN ? " and others" : "");
+        return values.stream().limit(MAX_SHOWN).map(Object::toString).collect(Collectors.joining(", "))
+                + (values.size() > MAX_SHOWN ? " and others" : "");
     }
 
     private Resolution unusable(String reason) {

@@ -38,9 +38,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record WebTrial(ClassicActorSystemProvider system, Flow<ByteString, ByteString, ?> server, WebQuestion app) {
     /** A router waits 2 s for the answer. */
-    private static final Duration PATIENCE = Duration.ofMillis(900);
+    private static final Duration TIMEOUT = Duration.ofMillis(900);
 
-    private static final int LONGEST_PAGE = 32 << 10;
+    private static final int MAX_PAGE_LENGTH = 32 << 10;
     private static final Pattern TITLE = Pattern.compile("(?i)<title>([^<]*+)");
 
     /** @param status 0 without a response */
@@ -143,7 +143,7 @@ public record WebTrial(ClassicActorSystemProvider system, Flow<ByteString, ByteS
                 ? List.of(name, HostPort.parse(app.target()).host())
                 : List.of(HostPort.parse(app.target()).host(), name);
         Flow<ByteString, ByteString, ?> connection = tls
-                ? TlsStage.ofHttpClient(new WebAppTls(app.ca(), names).prepared()::engine, PATIENCE.multipliedBy(2))
+                ? TlsStage.ofHttpClient(new WebAppTls(app.ca(), names).prepared()::engine, TIMEOUT.multipliedBy(2))
                         .join(server)
                 : server;
         SharedKillSwitch end = KillSwitches.shared("trial");
@@ -156,9 +156,10 @@ public record WebTrial(ClassicActorSystemProvider system, Flow<ByteString, ByteS
                     .via(end.flow())
                     .via(connection)
                     .map(exchange::toClient)
-                    .takeWhile(bytes ->
-                            text.append(bytes.decodeString(ISO_8859_1)).length() < LONGEST_PAGE && !exchange.isOver())
-                    .completionTimeout(PATIENCE)
+                    .takeWhile(
+                            bytes -> text.append(bytes.decodeString(ISO_8859_1)).length() < MAX_PAGE_LENGTH
+                                    && !exchange.isOver())
+                    .completionTimeout(TIMEOUT)
                     .toMat(Sink.ignore(), (_, done) -> done)
                     .withAttributes(Circuit.EVENT_LOOP)
                     .run(system)

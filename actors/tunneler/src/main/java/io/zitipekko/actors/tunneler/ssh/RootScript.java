@@ -16,7 +16,7 @@ import org.apache.pekko.util.ByteString;
 public record RootScript(Path socket) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    private static final int LONGEST_ANSWER = 1000;
+    private static final int MAX_ANSWER_LENGTH = 1000;
 
     /** A connection on which the request goes first. */
     Flow<ByteString, ByteString, CompletionStage<TcpConnection>> open(
@@ -31,7 +31,7 @@ public record RootScript(Path socket) {
         return Source.<ByteString>empty()
                 .via(open(system, request))
                 .completionTimeout(TIMEOUT)
-                .limitWeighted(LONGEST_ANSWER, bytes -> (long) bytes.size())
+                .limitWeighted(MAX_ANSWER_LENGTH, bytes -> (long) bytes.size())
                 .withAttributes(Circuit.EVENT_LOOP)
                 .runFold("", (text, bytes) -> text + bytes.utf8String(), system)
                 .thenAccept(answer -> {

@@ -47,10 +47,10 @@ public final class SshFollower extends AbstractBehavior<SshFollower.Command> {
 
     private static final Backoff.Policy RETRIES =
             Backoff.Policy.doubling(Duration.ofSeconds(15), Duration.ofMinutes(2));
-    private static final int SHORTEST_PAUSE_SECONDS = 5;
-    private static final int LONGEST_PAUSE_SECONDS = 300;
+    private static final int MIN_PAUSE_SECONDS = 5;
+    private static final int MAX_PAUSE_SECONDS = 300;
     private static final SshMachines NONE =
-            new SshMachines(List.of(), Optional.empty(), LONGEST_PAUSE_SECONDS, Optional.empty());
+            new SshMachines(List.of(), Optional.empty(), MAX_PAUSE_SECONDS, Optional.empty());
 
     /** For a current list, because the router may have lost its controllers. */
     private static final Duration REVIEW = Duration.ofMinutes(15);
@@ -174,8 +174,8 @@ public final class SshFollower extends AbstractBehavior<SshFollower.Command> {
         return standing == Standing.CURRENT
                 ? REVIEW
                 : Duration.ofSeconds(lists.values().stream()
-                        .mapToLong(list -> Math.max(SHORTEST_PAUSE_SECONDS, list.refreshSeconds()))
-                        .reduce(LONGEST_PAUSE_SECONDS, Math::min));
+                        .mapToLong(list -> Math.max(MIN_PAUSE_SECONDS, list.refreshSeconds()))
+                        .reduce(MAX_PAUSE_SECONDS, Math::min));
     }
 
     /** All devices hear of a change, and the lists of a large network are long. */

@@ -25,20 +25,20 @@ record SshVerdicts(Path folder, Timers timers) {
     private static final Pattern VERDICT =
             Pattern.compile("(accepted|refused) (?:(SHA256:[A-Za-z0-9+/]{43})|\\S*) ?(.*)\n");
     private static final Duration FIRST_LOOK = Duration.ofMillis(250);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
     /** sshd notices the end of a connection a moment later. */
     private static final int LOOKS_AFTER_END = 3;
     /** It outlasts the time that sshd allows for a login. */
-    private static final int MOST_LOOKS = 100;
+    private static final int MAX_LOOKS = 100;
 
     private static final Duration RETRY = Duration.ofSeconds(15);
-    private static final int MOST_RETRIES = 4;
+    private static final int MAX_RETRIES = 4;
 
     /** One connection to an sshd. */
     record Attempt(Overlay host, SshRight right, String circuit, CompletableFuture<?> ended) {}
 
     void follow(Attempt attempt) {
-        look(attempt, FIRST_LOOK, MOST_LOOKS);
+        look(attempt, FIRST_LOOK, MAX_LOOKS);
     }
 
     private void look(Attempt attempt, Duration pause, int left) {
@@ -52,11 +52,11 @@ record SshVerdicts(Path folder, Timers timers) {
                                 verdict.group(1).equals("accepted"),
                                 Optional.ofNullable(verdict.group(2)),
                                 Optional.of(verdict.group(3)).filter(user -> !user.isEmpty())),
-                        MOST_RETRIES);
+                        MAX_RETRIES);
             } else if (left > 0) {
                 look(
                         attempt,
-                        Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE)),
+                        Collections.min(List.of(pause.multipliedBy(2), MAX_PAUSE)),
                         attempt.ended().isDone() ? Math.min(left - 1, LOOKS_AFTER_END) : left - 1);
             }
         });

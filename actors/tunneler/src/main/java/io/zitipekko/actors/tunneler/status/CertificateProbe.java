@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 /** The client's side of a TLS handshake, up to the server's certificate. It trusts nobody, so none is ever finished. */
 final class CertificateProbe {
     /** Of all that the server sends. */
-    private static final int MOST_BYTES = 256 << 10;
+    private static final int MAX_BYTES = 256 << 10;
 
-    private static final int MOST_NAMES = 5;
+    private static final int MAX_NAMES = 5;
     private static final int ALERT = 21;
 
     private final String name;
@@ -75,7 +75,7 @@ final class CertificateProbe {
             return new Result(
                     Outcome.OTHER_NAME,
                     Counts.shortened("the server's certificate is not for " + name + ", but for "
-                            + names.stream().limit(MOST_NAMES).collect(Collectors.joining(", "))));
+                            + names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))));
         }
         try {
             leaf.checkValidity();
@@ -106,7 +106,7 @@ final class CertificateProbe {
         unread = unread.concat(data);
         if (refused) {
             end(bad("the server refuses a TLS handshake for " + name));
-        } else if (received > MOST_BYTES) {
+        } else if (received > MAX_BYTES) {
             end(new Result(Outcome.OPEN, ""));
         }
         try {

@@ -21,7 +21,7 @@ import org.apache.pekko.util.ByteString;
  * any other, so only a handshake of our own tells. None is made until somebody asks. Thread-safe.
  */
 final class ServerCertificates {
-    private static final int MOST_AT_ONCE = 16;
+    private static final int MAX_AT_ONCE = 16;
     private static final Duration RECENT = Duration.ofMinutes(15);
 
     private static final class Use {
@@ -90,7 +90,7 @@ final class ServerCertificates {
         return CompletableFuture.allOf(byKey.values().stream()
                 .filter(use -> isRecent(use.used) && wanted.test(use.service) && isInDoubt(use))
                 .sorted(Comparator.comparing(use -> use.tried))
-                .limit(MOST_AT_ONCE)
+                .limit(MAX_AT_ONCE)
                 .map(use -> trial(system, use))
                 .toArray(CompletableFuture<?>[]::new));
     }

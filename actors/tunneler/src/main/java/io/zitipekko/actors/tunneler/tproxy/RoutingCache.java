@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RoutingCache {
     /** A few changes, such as the expiry of a route, are reported late. */
-    private static final long LONGEST_NANOS = Duration.ofSeconds(30).toNanos();
+    private static final long MAX_NANOS = Duration.ofSeconds(30).toNanos();
 
     private static final int AF_NETLINK = 16;
     private static final int MSG_DONTWAIT = 0x40;
@@ -40,7 +40,7 @@ final class RoutingCache {
 
     /** @param command tells this read from all others */
     synchronized String get(String command, Read read) throws IOException {
-        if (hasChanged() || System.nanoTime() - clearedAt > LONGEST_NANOS) {
+        if (hasChanged() || System.nanoTime() - clearedAt > MAX_NANOS) {
             outputs.clear();
             clearedAt = System.nanoTime();
         }

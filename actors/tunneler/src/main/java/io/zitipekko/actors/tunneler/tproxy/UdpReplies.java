@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 final class UdpReplies implements InterceptedDatagram.Replies {
     private static final Logger LOG = LoggerFactory.getLogger(UdpReplies.class);
 
-    private static final int MOST_SOCKETS = 512;
+    private static final int MAX_SOCKETS = 512;
     private static final Duration IDLE = Duration.ofSeconds(5);
     private static final int HEADER = 8;
     private static final int IPPROTO_UDP = 17;
@@ -143,7 +143,7 @@ final class UdpReplies implements InterceptedDatagram.Replies {
     synchronized void closeIdle() {
         for (Iterator<Bound> all = bound.values().iterator(); all.hasNext(); ) {
             Bound oldest = all.next();
-            if (!closed && bound.size() <= MOST_SOCKETS && System.nanoTime() - oldest.used < IDLE.toNanos()) {
+            if (!closed && bound.size() <= MAX_SOCKETS && System.nanoTime() - oldest.used < IDLE.toNanos()) {
                 return;
             }
             LibC.close(oldest.socket);

@@ -312,12 +312,12 @@ final class NetworksTest {
         offer(OTHER);
         networks.assignNames(Map.of(
                 OTHER.key(),
-                IntStream.range(0, Networks.MOST_WITHDRAWN + 500)
+                IntStream.range(0, Networks.MAX_WITHDRAWN + 500)
                         .mapToObj(i -> Name.service("s" + i))
                         .toList()));
         networks.assignNames(Map.of(OTHER.key(), List.of()));
 
-        assertThat(networks.all()).map(network -> network.names().size()).containsExactly(2, Networks.MOST_WITHDRAWN);
+        assertThat(networks.all()).map(network -> network.names().size()).containsExactly(2, Networks.MAX_WITHDRAWN);
     }
 
     @Test

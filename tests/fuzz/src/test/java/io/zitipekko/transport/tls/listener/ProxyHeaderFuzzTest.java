@@ -34,7 +34,7 @@ class ProxyHeaderFuzzTest {
             ByteString all = ByteString.fromArray(bytes);
             Optional<ProxyHeader> whole = parsed(all);
             assertThat(whole.map(ProxyHeader::length).orElse(bytes.length))
-                    .isLessThanOrEqualTo(Math.min(bytes.length, ProxyHeader.LONGEST));
+                    .isLessThanOrEqualTo(Math.min(bytes.length, ProxyHeader.MAX_LENGTH));
             assertThat(parsed(all.take(bytes.length / 2))).isIn(Optional.empty(), whole);
             whole.filter(header -> header.length() > 0)
                     .ifPresent(header ->

@@ -24,7 +24,7 @@ record ChatMessage(String title, String subject, List<String> lines, Optional<Li
     private static final Set<String> ENVELOPE =
             Set.of("namespace", "event_type", "eventType", "event_src_id", "timestamp");
     private static final int MAX_LINES = 40;
-    private static final int LONGEST_NAME = 64;
+    private static final int MAX_NAME_LENGTH = 64;
 
     record Link(String text, String url) {}
 
@@ -92,9 +92,9 @@ record ChatMessage(String title, String subject, List<String> lines, Optional<Li
     /** In a code span, underscores are no markup. */
     private static String harmless(String name) {
         String plain = name.replaceAll("[^\\p{L}\\p{N} ._-]", "?");
-        return plain.codePointCount(0, plain.length()) <= LONGEST_NAME
+        return plain.codePointCount(0, plain.length()) <= MAX_NAME_LENGTH
                 ? "`" + plain + "`"
-                : "`" + plain.substring(0, plain.offsetByCodePoints(0, LONGEST_NAME)) + "…`";
+                : "`" + plain.substring(0, plain.offsetByCodePoints(0, MAX_NAME_LENGTH)) + "…`";
     }
 
     private static String outageTitle(JsonNode event) {

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class EventOutput implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventOutput.class);
     private static final int QUEUED = 16 * 1024;
-    private static final Duration LONGEST_CLOSE = Duration.ofSeconds(5);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     /** Every controller of a cluster publishes these. Each has a file of its own, but they share a webhook's receiver. */
     private static final Set<String> SEEN_BY_ALL = Set.of("router", "link", "terminator", "sdk", "connect", "cluster");
@@ -236,7 +236,7 @@ public final class EventOutput implements AutoCloseable {
         subscription.close();
         closing = true;
         try {
-            writer.join(LONGEST_CLOSE.toMillis());
+            writer.join(CLOSE_TIMEOUT.toMillis());
             lines.close();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Webhook implements EventLines {
     private static final Logger LOG = LoggerFactory.getLogger(Webhook.class);
-    private static final Duration LONGEST_CLOSE = Duration.ofSeconds(2);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     /** How long {@code status} tells of a drop, and the least time between two log lines with the same reason. */
     private static final Duration REMEMBERED = Duration.ofHours(1);
@@ -233,7 +233,7 @@ public final class Webhook implements EventLines {
             notifyAll();
         }
         try {
-            sender.join(LONGEST_CLOSE.toMillis());
+            sender.join(CLOSE_TIMEOUT.toMillis());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -50,7 +50,7 @@ final class WebhookPost {
             Map.entry("no_team", "the workspace is unknown: check the URL"),
             Map.entry("team_disabled", "the workspace is disabled"));
 
-    private static final int LONGEST_SLACK_ERROR = 64;
+    private static final int MAX_SLACK_ERROR_LENGTH = 64;
 
     sealed interface Outcome {
         /** Empty if the message was delivered. */
@@ -130,7 +130,7 @@ final class WebhookPost {
             return new Gone();
         }
         if (receiver.format() == WebhookFormat.SLACK && response.code() / 100 == 4) {
-            String word = response.peekBody(LONGEST_SLACK_ERROR).string().strip();
+            String word = response.peekBody(MAX_SLACK_ERROR_LENGTH).string().strip();
             if (SLACK_ERRORS.containsKey(word)) {
                 return new Rejected("Slack responded with " + word + ", so " + SLACK_ERRORS.get(word));
             }

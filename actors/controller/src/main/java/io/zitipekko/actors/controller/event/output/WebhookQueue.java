@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  */
 final class WebhookQueue {
     /** A receiver must not be able to switch its webhook off for good by accident. */
-    private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
+    private static final Duration MAX_PAUSE = Duration.ofHours(1);
 
     /**
      * @param lifetime a message is dropped instead of a retry after this age
@@ -111,7 +111,7 @@ final class WebhookQueue {
 
     /** @param retryAfter the pause that the receiver has asked for; zero for none */
     void unavailable(Duration retryAfter, Duration now) {
-        Duration asked = retryAfter.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : retryAfter;
+        Duration asked = retryAfter.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : retryAfter;
         pausedUntil = now.plus(later(asked, pauses.next()));
     }
 

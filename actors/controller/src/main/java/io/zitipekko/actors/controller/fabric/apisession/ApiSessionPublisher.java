@@ -69,7 +69,7 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
     private static final int CHUNK = 100;
     private static final int REMOVED_AT_ONCE = 1000;
     /** Messages about new sessions after which all sessions are encoded anew for the next router. */
-    private static final int MOST_ADDED = 1000;
+    private static final int MAX_ADDED = 1000;
 
     /** The messages of this actor. */
     public sealed interface Command {}
@@ -438,7 +438,7 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
     /** Routers that connect later get the message after the encoded sessions. */
     private Message remembered(Form form, Message added) {
         Encoded known = encoded(form);
-        if (known != null && known.added().size() < MOST_ADDED) {
+        if (known != null && known.added().size() < MAX_ADDED) {
             known.added().add(added);
         } else {
             encoded.remove(form);

@@ -33,7 +33,7 @@ public final class Unroutes {
     /** A broken connection is noticed within half of this time. */
     private static final Duration READ_WITHIN = Duration.ofMinutes(1);
     /** The most circuits that are remembered for one router. */
-    private static final int MOST = 100_000;
+    private static final int MAX_COUNT = 100_000;
 
     /**
      * An Unroute that the router may not have read.
@@ -91,7 +91,7 @@ public final class Unroutes {
         unsure.compute(router, (_, known) -> {
             LinkedHashMap<CircuitId, Unsure> all = known == null ? new LinkedHashMap<>() : known;
             all.put(circuit, unread);
-            if (all.size() > MOST) {
+            if (all.size() > MAX_COUNT) {
                 all.remove(all.keySet().iterator().next());
             }
             return all;

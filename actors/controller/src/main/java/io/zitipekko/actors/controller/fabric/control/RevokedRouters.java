@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * on serving SDKs. So it may open one more channel, on which it only learns of its dismissal. Thread-safe.
  */
 final class RevokedRouters {
-    private static final int MOST = 10_000;
+    private static final int MAX_COUNT = 10_000;
     /** The message may be lost. */
     private static final Duration TELL_AGAIN_AFTER = Duration.ofMinutes(10);
 
@@ -37,7 +37,7 @@ final class RevokedRouters {
     synchronized void add(RouterId router, Fingerprint certificate, @Nullable Instant told) {
         known.remove(router);
         known.put(router, new Dismissed(certificate, told));
-        if (known.size() > MOST) {
+        if (known.size() > MAX_COUNT) {
             known.remove(known.keySet().iterator().next());
         }
     }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RouterRelay {
     /** The other messages between controllers must not wait long behind an answer. */
-    private static final int LONGEST_ANSWER = 100_000;
+    private static final int MAX_ANSWER_LENGTH = 100_000;
 
     private static final long WAY_MILLIS = 1_000;
 
@@ -126,7 +126,7 @@ public final class RouterRelay {
     }
 
     private Answer answer(Question question, Message answer) {
-        return answer.body().size() > LONGEST_ANSWER
+        return answer.body().size() > MAX_ANSWER_LENGTH
                 ? failed(
                         question,
                         "the response of router '" + question.router()

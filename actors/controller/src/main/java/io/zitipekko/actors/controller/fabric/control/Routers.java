@@ -92,7 +92,7 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
     private static final String FIRST_WITH_DATA_MODEL = "1.3.0";
 
     /** The most terminators that are named in the log after one change. */
-    private static final int MOST_LOGGED = 10;
+    private static final int MAX_LOGGED = 10;
 
     private final ControlContext state;
     private final ControlRequests requests;
@@ -317,7 +317,7 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
     /** Nobody else tells an operator why dials ignore a terminator that all lists show. */
     private void logBarred(Model.Commit commit, LostAccess lost) {
         List<Terminator> barred = state.terminators().soft().barred(commit, lost);
-        for (Terminator terminator : barred.subList(0, Math.min(MOST_LOGGED, barred.size()))) {
+        for (Terminator terminator : barred.subList(0, Math.min(MAX_LOGGED, barred.size()))) {
             LogLine.warn(LOG)
                     .identity(terminator.hostId())
                     .service(terminator.serviceId())
@@ -330,8 +330,8 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
                                     .refusal(terminator, commit.after())
                                     .orElse("its access has since been restored"));
         }
-        if (barred.size() > MOST_LOGGED) {
-            LOG.warn("{} more terminators lost bind access with this change", barred.size() - MOST_LOGGED);
+        if (barred.size() > MAX_LOGGED) {
+            LOG.warn("{} more terminators lost bind access with this change", barred.size() - MAX_LOGGED);
         }
     }
 

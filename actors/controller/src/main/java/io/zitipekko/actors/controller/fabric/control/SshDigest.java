@@ -21,15 +21,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * has neither host keys nor the policies for requests. Thread-safe.
  */
 public final class SshDigest {
-    private static final long LEAST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final long LONGEST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
     /** Almost any commit may change the digest. So the pauses are this much longer than its computation. */
     private static final int PAUSES_PER_WORK = 100;
 
     private final FabricContext state;
     private final AtomicBoolean due = new AtomicBoolean();
     private volatile Optional<SshVersion> current = Optional.empty();
-    private volatile long pauseNanos = LEAST_PAUSE_NANOS;
+    private volatile long pauseNanos = MIN_PAUSE_NANOS;
 
     public SshDigest(FabricContext state) {
         this.state = state;
@@ -55,7 +55,7 @@ public final class SshDigest {
         ModelView view = state.model().view();
         String digest = new SshAccess(view, state.now()).digest();
         long work = System.nanoTime() - began;
-        pauseNanos = Math.max(LEAST_PAUSE_NANOS, Math.min(LONGEST_PAUSE_NANOS, PAUSES_PER_WORK * work));
+        pauseNanos = Math.max(MIN_PAUSE_NANOS, Math.min(MAX_PAUSE_NANOS, PAUSES_PER_WORK * work));
         if (!current().equals(Optional.of(digest))) {
             current = Optional.of(new SshVersion(digest, view.index()));
             state.routers().all().forEach(this::send);

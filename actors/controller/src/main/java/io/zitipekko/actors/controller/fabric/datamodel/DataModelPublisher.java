@@ -55,8 +55,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  */
 public final class DataModelPublisher extends AbstractBehavior<DataModelPublisher.Command> {
     private static final long LOG_BYTES = 32 << 20;
-    private static final long SHORTEST_SECONDS = 10;
-    private static final long LONGEST_SECONDS = 360;
+    private static final long MIN_SECONDS = 10;
+    private static final long MAX_SECONDS = 360;
     /** OpenZiti's routers renew a subscription up to 30 s after its end, and would not know new identities until then. */
     private static final long RENEWED_LATE_SECONDS = 45;
 
@@ -72,7 +72,7 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
     private static final Duration TELL_OTHERS_ROUTERS_AFTER = Duration.ofMillis(250);
     private static final Duration TELL_INDEX_EVERY = Duration.ofSeconds(30);
     /** A router without a data model for this time is a fault, so the log warns the operator. */
-    private static final Duration EMPTY_AT_MOST = Duration.ofSeconds(30);
+    private static final Duration MAX_TIME_EMPTY = Duration.ofSeconds(30);
 
     /** The messages of this actor. */
     public sealed interface Command {}
@@ -217,7 +217,7 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
         DataModelFeed feed =
                 feeds.computeIfAbsent(router, r -> new DataModelFeed(r, () -> self.tell(new Room(r)), time));
         boolean running = !feed.isOver(time) && feed.isNamed(request.subscriptionId());
-        long seconds = Math.max(SHORTEST_SECONDS, Math.min(LONGEST_SECONDS, request.durationSeconds()));
+        long seconds = Math.max(MIN_SECONDS, Math.min(MAX_SECONDS, request.durationSeconds()));
         feed.extend(time + TimeUnit.SECONDS.toNanos(seconds + RENEWED_LATE_SECONDS));
         if (request.renew() && running) {
             return this;
@@ -469,7 +469,7 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
             }
             feed.tellIndex(view.index());
             Instant since = feed.emptySince();
-            if (since != null && since.plus(EMPTY_AT_MOST).isBefore(now)) {
+            if (since != null && since.plus(MAX_TIME_EMPTY).isBefore(now)) {
                 LogLine.warn(getContext().getLog())
                         .router(feed.router().id())
                         .log(

@@ -51,7 +51,7 @@ final class DataModelSnapshot {
     /** Small enough that a dial or a ping behind it on the same connection hardly waits. */
     private static final int PART = 64 << 10;
     /** The length of a message is an int. The difference leaves room for the router's own part. */
-    private static final long LONGEST_MESSAGE = Integer.MAX_VALUE - (64L << 20);
+    private static final long MAX_MESSAGE_LENGTH = Integer.MAX_VALUE - (64L << 20);
 
     /** The forms of a snapshot. */
     enum Form {
@@ -78,7 +78,7 @@ final class DataModelSnapshot {
     /** @throws IllegalStateException if it is longer than a message can be, or needs too much memory */
     static DataModelSnapshot of(ModelView view, Form form, Instant now) {
         // A snapshot may still wait for slow routers while the next one is encoded.
-        long longest = Math.min(LONGEST_MESSAGE, Runtime.getRuntime().maxMemory() / 4);
+        long longest = Math.min(MAX_MESSAGE_LENGTH, Runtime.getRuntime().maxMemory() / 4);
         return of(view, form, now, form == Form.WHOLE ? longest : Long.MAX_VALUE);
     }
 

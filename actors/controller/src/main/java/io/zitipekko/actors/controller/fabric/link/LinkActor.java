@@ -78,7 +78,7 @@ public final class LinkActor extends AbstractBehavior<LinkActor.Command> {
     /** A report may lack a link that works, if its interval is short. */
     private static final int REPORTS_WITHOUT_IT = 5;
 
-    private static final Duration LARGEST_LATENCY = Duration.ofDays(1);
+    private static final Duration MAX_LATENCY = Duration.ofDays(1);
 
     private final LinkContext state;
     private final TimerScheduler<Command> timers;
@@ -223,7 +223,7 @@ public final class LinkActor extends AbstractBehavior<LinkActor.Command> {
     }
 
     private Behavior<Command> measured(Measured measured) {
-        Duration latency = measured.latency().compareTo(LARGEST_LATENCY) > 0 ? LARGEST_LATENCY : measured.latency();
+        Duration latency = measured.latency().compareTo(MAX_LATENCY) > 0 ? MAX_LATENCY : measured.latency();
         if (measured.from().equals(source)) {
             sourceLatency = latency;
         } else if (measured.from().equals(report.dest())) {

@@ -13,7 +13,7 @@ final class DialCost {
     private static final int PER_CIRCUIT = 2;
     private static final int PER_FAILURE = 20;
     private static final int PER_SUCCESS = 2;
-    private static final int LEAST_CREDIT = 10;
+    private static final int MIN_CREDIT = 10;
     private static final Duration CREDIT_EVERY = Duration.ofMinutes(1);
     private static final Duration DOUBLE_EVERY = Duration.ofMinutes(5);
 
@@ -61,7 +61,7 @@ final class DialCost {
             credited = credited.plus(CREDIT_EVERY);
             long doublings = Math.min(
                     20, Math.max(0, Duration.between(lastFailure, credited).dividedBy(DOUBLE_EVERY)));
-            failureCost = Math.max(0, failureCost - (int) Math.max(LEAST_CREDIT, 1L << doublings));
+            failureCost = Math.max(0, failureCost - (int) Math.max(MIN_CREDIT, 1L << doublings));
         }
     }
 }

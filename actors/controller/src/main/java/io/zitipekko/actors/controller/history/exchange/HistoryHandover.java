@@ -55,7 +55,7 @@ public final class HistoryHandover {
     /** For somebody who asks again by hand. */
     private static final Duration RESULT_WAITS = Duration.ofMinutes(1);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     @WireName("Handover$Ask")
     record Ask(long number) implements ControllerMessage {}
@@ -202,7 +202,7 @@ public final class HistoryHandover {
     }
 
     private CompletionStage<Void> move(Custody custody, String heir, Parcel parcel) {
-        return heirs.ask(heir, number -> new Take(number, parcel), PATIENCE, "it did not reply in time")
+        return heirs.ask(heir, number -> new Take(number, parcel), TIMEOUT, "it did not reply in time")
                 .thenCompose(problem -> {
                     if (!problem.isEmpty()) {
                         throw new History.Unavailable("controller '" + heir + "' cannot take it: " + problem);

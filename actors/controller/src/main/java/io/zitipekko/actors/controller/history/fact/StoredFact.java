@@ -22,7 +22,7 @@ public record StoredFact(String json) {
     private static final Logger LOG = LoggerFactory.getLogger(StoredFact.class);
 
     /** Our own are far shorter. */
-    private static final int LONGEST = 100_000;
+    private static final int MAX_LENGTH = 100_000;
 
     private static final ObjectMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -31,7 +31,7 @@ public record StoredFact(String json) {
             .build();
 
     public StoredFact {
-        json = json.length() > LONGEST ? "" : json;
+        json = json.length() > MAX_LENGTH ? "" : json;
     }
 
     public static StoredFact of(Fact fact) {

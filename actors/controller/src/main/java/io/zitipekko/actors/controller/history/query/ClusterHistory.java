@@ -32,12 +32,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterHistory {
     /** For one reply: longer than a controller's own limit for a query. Commands wait 15 s, enough for two in a row. */
-    public static final Duration PATIENCE = Duration.ofSeconds(6);
+    public static final Duration TIMEOUT = Duration.ofSeconds(6);
 
     static final int QUERIES_OF_ADMINISTRATORS = 4;
     static final int QUERIES_OF_USERS = 2;
 
-    private static final Duration LONGEST_START = Duration.ofMinutes(5);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
     private static final int RECORDS_FOR_NAMESAKES = 100;
 
     /** Half a message, so that the other parts of a page's connections fit in one. */
@@ -267,6 +267,6 @@ public final class ClusterHistory {
                         .anyMatch(other -> other.cause() == HistoryPage.Cause.RESTORED
                                 && gap.from().isBefore(other.to())
                                 && gap.to().isAfter(other.from())
-                                && gap.to().isBefore(other.to().plus(LONGEST_START)));
+                                && gap.to().isBefore(other.to().plus(START_TIMEOUT)));
     }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConnectionParts {
     /** The two records of an adopted circuit start at the beginning and at the end of its dial. */
-    private static final Duration LONGEST_DIAL = Duration.ofSeconds(10);
+    private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(10);
 
     /** A record, and the controller that has it. */
     record Part(String controller, HistoryRecord record) {
@@ -174,7 +174,7 @@ final class ConnectionParts {
         HistoryRecord last = parts.getLast();
         HistoryRecord before = parts.get(parts.size() - 2);
         boolean adoptedLast =
-                isAdopted(before) && Duration.between(before.at(), last.at()).compareTo(LONGEST_DIAL) < 0;
+                isAdopted(before) && Duration.between(before.at(), last.at()).compareTo(DIAL_TIMEOUT) < 0;
         if (last.duration() == null && !adoptedLast) {
             return null;
         }

@@ -37,7 +37,7 @@ record AccessValues(ModelView before, ModelView after) {
     /** For all values of one record. They share it evenly, so that a long one hides no other. */
     private static final int ROOM = 6000;
 
-    private static final int LONGEST_COMPOSITE = 2000;
+    private static final int MAX_COMPOSITE_LENGTH = 2000;
 
     private static final Pattern SECRETS_OF_URL = Pattern.compile("(?<=://)[^/]*@|(?<=[?#]).+", Pattern.DOTALL);
     private static final String PERSON = "#" + ReservedAttributes.PERSON;
@@ -186,7 +186,7 @@ record AccessValues(ModelView before, ModelView after) {
     }
 
     private static Value composite(String text) {
-        return Value.plain(Columns.clipped(text, LONGEST_COMPOSITE));
+        return Value.plain(Columns.clipped(text, MAX_COMPOSITE_LENGTH));
     }
 
     /** The roles of this field, such as {@code identityRoles}. */

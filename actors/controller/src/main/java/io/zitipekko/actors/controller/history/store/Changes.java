@@ -49,7 +49,7 @@ final class Changes {
     private static final Pattern ADMINISTRATIVE = Pattern.compile("\\S+ /(edge/management|fabric)/");
     private static final Pattern REVOKING = Pattern.compile("\\S+ /edge/management/v1/(revocations|api-sessions/)");
     private static final Set<String> OWNERS = Set.of("identityId", "routerId", "personId");
-    private static final int LONGEST_LIST = 4000;
+    private static final int MAX_LIST_LENGTH = 4000;
 
     private Changes() {}
 
@@ -181,7 +181,7 @@ final class Changes {
     }
 
     static Values list(Stream<Value> all) {
-        return Values.within(LONGEST_LIST, all.toList());
+        return Values.within(MAX_LIST_LENGTH, all.toList());
     }
 
     static Value name(Object text) {

@@ -14,25 +14,26 @@ import org.jspecify.annotations.Nullable;
 
 /** The stored form of values. The writer and the reader must agree on it, in every release. */
 final class Columns {
-    private static final int LONGEST_TEXT = 300;
+    private static final int MAX_TEXT_LENGTH = 300;
     /** Room for two lists of groups, or for all values that decide access. */
-    private static final int LONGEST_CHANGE = 10_000;
+    private static final int MAX_CHANGE_LENGTH = 10_000;
 
-    private static final int LONGEST_SUMMARY = 2000;
+    private static final int MAX_SUMMARY_LENGTH = 2000;
     private static final int UUID_LENGTH = 36;
 
     private Columns() {}
 
     static String clipped(String text) {
-        return clipped(text, LONGEST_TEXT);
+        return clipped(text, MAX_TEXT_LENGTH);
     }
 
     static String ofDetail(HistoryRecord record) {
-        return clipped(record.detail(), record.kind() == HistoryRecord.Kind.CHANGE ? LONGEST_CHANGE : LONGEST_TEXT);
+        return clipped(
+                record.detail(), record.kind() == HistoryRecord.Kind.CHANGE ? MAX_CHANGE_LENGTH : MAX_TEXT_LENGTH);
     }
 
     static String ofSummary(String summary) {
-        return clipped(summary, LONGEST_SUMMARY);
+        return clipped(summary, MAX_SUMMARY_LENGTH);
     }
 
     /** Tells long texts apart. */

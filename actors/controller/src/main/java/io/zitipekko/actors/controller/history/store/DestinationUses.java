@@ -64,7 +64,7 @@ final class DestinationUses {
                 row -> trials.computeIfAbsent(Destinations.read(row, 1), _ -> new HashMap<>())
                         .merge(row.getLong(4), row.getLong(5), Long::sum),
                 query.service());
-        int most = Math.min(query.most(), RecordedDestinations.MOST);
+        int most = Math.min(query.most(), RecordedDestinations.MAX_COUNT);
         List<Destination> busiest = sql.rows(
                 "SELECT address, port, udp FROM destination_uses WHERE " + OF_SERVICE + " AND port <> "
                         + Destination.RESOLVER.port() + " GROUP BY 1, 2, 3 ORDER BY sum(count) DESC LIMIT ?",

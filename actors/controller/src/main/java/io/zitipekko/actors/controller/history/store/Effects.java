@@ -50,7 +50,7 @@ import org.roaringbitmap.RoaringBitmap;
 /** Whose access to which services one change of the model concerns, and how to say that. */
 final class Effects {
     /** Of each kind, in one record. */
-    private static final int MOST = 200;
+    private static final int MAX_COUNT = 200;
 
     private static final int ROOM = 300;
 
@@ -161,11 +161,11 @@ final class Effects {
         }
         boolean onlyWho = was.with(is.who(), was.what()).equals(is);
         boolean onlyWhat = was.with(was.who(), is.what()).equals(is);
-        services.addAll(selections.concerned(edit(Services.TYPE, was, is, Rule::what, onlyWhat), MOST + 1));
-        people.addAll(selections.concerned(edit(People.TYPE, was, is, Rule::who, onlyWho), MOST + 1));
+        services.addAll(selections.concerned(edit(Services.TYPE, was, is, Rule::what, onlyWhat), MAX_COUNT + 1));
+        people.addAll(selections.concerned(edit(People.TYPE, was, is, Rule::who, onlyWho), MAX_COUNT + 1));
         Selections.Edit ofDevices = edit(Identities.TYPE, was, is, Rule::who, onlyWho);
-        devices.addAll(selections.concerned(ofDevices, MOST + 1));
-        people.addAll(selections.owners(ofDevices, MOST + 1));
+        devices.addAll(selections.concerned(ofDevices, MAX_COUNT + 1));
+        people.addAll(selections.owners(ofDevices, MAX_COUNT + 1));
         if (was == Rule.NONE || is == Rule.NONE) {
             say(true, is);
             say(false, was);
@@ -250,7 +250,7 @@ final class Effects {
     }
 
     private void gain(boolean gained, Right right, RoaringBitmap numbers) {
-        if (numbers.getCardinality() > MOST) {
+        if (numbers.getCardinality() > MAX_COUNT) {
             // Their names would cost a file with thousands of identities and services a minute.
             hasManyServices = true;
             gains.add(new Gain(gained, right, new Values(List.of(), numbers.getCardinality())));
@@ -326,7 +326,7 @@ final class Effects {
     }
 
     private List<Named> named(EntityType<?> type, Set<String> ids) {
-        return ids.size() > MOST
+        return ids.size() > MAX_COUNT
                 ? List.of(Action.MANY)
                 : ids.stream().map(id -> named(type, id)).toList();
     }

@@ -53,8 +53,8 @@ public final class RecordedHistory implements History, Custody {
     private static final Duration COMMIT_AFTER = Duration.ofMillis(500);
     private static final Duration REMOVE_OLD_EVERY = Duration.ofMinutes(1);
     private static final Duration LOOK_AT_DISK_EVERY = Duration.ofSeconds(5);
-    static final Duration LONGEST_QUERY = Duration.ofSeconds(5);
-    private static final Duration LONGEST_WRITE = Duration.ofSeconds(30);
+    static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(30);
     private static final int READERS = 2;
     private static final int WAITING_QUERIES = 64;
 
@@ -102,7 +102,7 @@ public final class RecordedHistory implements History, Custody {
                 model,
                 clock,
                 folder -> Files.getFileStore(folder).getUsableSpace(),
-                LONGEST_QUERY);
+                QUERY_TIMEOUT);
     }
 
     static RecordedHistory start(
@@ -292,7 +292,7 @@ public final class RecordedHistory implements History, Custody {
             }
         });
         // A history that is closed drops the task.
-        return result.orTimeout(LONGEST_WRITE.toMillis(), TimeUnit.MILLISECONDS);
+        return result.orTimeout(WRITE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -37,7 +37,7 @@ import org.roaringbitmap.RoaringBitmap;
  */
 final class Selections {
     /** About 25 MB. */
-    private static final int MOST_IDS = 500_000;
+    private static final int MAX_IDS = 500_000;
 
     /** What an entry without any id weighs. */
     private static final int IDS_PER_ENTRY = 20;
@@ -64,7 +64,7 @@ final class Selections {
     private final ModelView before;
     private final ModelView after;
     private final Answers<Edit, Carriers> carriers = new Answers<>(
-            MOST_IDS, known -> IDS_PER_ENTRY + known.then().size() + known.now().size());
+            MAX_IDS, known -> IDS_PER_ENTRY + known.then().size() + known.now().size());
     private final Answers<Asker, RoaringBitmap> requestable = new Answers<>();
     private @Nullable AccessMatrix access;
     private @Nullable Map<Asker, List<RequestPolicy>> requestPolicies;

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Counts connections by the hour. It reads only the newest records of an index, so a busy service cannot hold up a reader. */
 final class Timelines {
-    static final int MOST_RECORDS = 200_000;
+    static final int MAX_RECORDS = 200_000;
 
     private static final long HOUR = Duration.ofHours(1).toNanos() / 1000;
 
@@ -69,15 +69,15 @@ final class Timelines {
                         + " IN (SELECT id FROM names WHERE ref IN ("
                         + String.join(",", Collections.nCopies(ids.size(), "?"))
                         + ")) AND position >= " + from + " AND position < " + (from + Timeline.HOURS * HOUR)
-                        + " ORDER BY position DESC LIMIT " + MOST_RECORDS + ") GROUP BY 1",
+                        + " ORDER BY position DESC LIMIT " + MAX_RECORDS + ") GROUP BY 1",
                 row -> new Hour(row.getInt(1), row.getLong(2), row.getLong(3), row.getLong(4)),
                 Stream.concat(Stream.of(host), ids.stream()).toArray());
         for (Hour hour : hours) {
             opened.set(hour.number(), opened.get(hour.number()) + hour.opened());
             failed.set(hour.number(), failed.get(hour.number()) + hour.failed());
         }
-        if (hours.stream().mapToLong(Hour::records).sum() == MOST_RECORDS) {
-            missing.add("only the newest " + MOST_RECORDS + " records are counted");
+        if (hours.stream().mapToLong(Hour::records).sum() == MAX_RECORDS) {
+            missing.add("only the newest " + MAX_RECORDS + " records are counted");
         }
     }
 

@@ -201,12 +201,12 @@ public final class ClusterUse implements UseHistory {
         if (member.id().equals(cluster.self())) {
             return here.apply(question.apply(0))
                     .toCompletableFuture()
-                    .completeOnTimeout(silence, ClusterHistory.PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+                    .completeOnTimeout(silence, ClusterHistory.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         }
         if (!member.connected()) {
             return CompletableFuture.completedFuture(instead.apply("it is unreachable"));
         }
-        return waiting.ask(member.id(), question::apply, ClusterHistory.PATIENCE, silence);
+        return waiting.ask(member.id(), question::apply, ClusterHistory.TIMEOUT, silence);
     }
 
     private CompletionStage<TimelineReply> own(TimelineQuestion question) {

@@ -104,7 +104,7 @@ public final class AccountLogins {
                 : view.get(Accounts.TYPE, person.id())
                         .filter(Account::hasCredentials)
                         .orElse(null);
-        String password = given.password().length() > PasswordHashing.LONGEST ? "" : given.password();
+        String password = given.password().length() > PasswordHashing.MAX_LENGTH ? "" : given.password();
         String secret = account == null ? nobodysSecret : Objects.requireNonNull(account.totpSecret());
         return passwords
                 .matches(Optional.ofNullable(account).map(Account::password), password)

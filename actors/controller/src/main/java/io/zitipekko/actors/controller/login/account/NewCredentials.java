@@ -11,9 +11,9 @@ import org.bouncycastle.util.encoders.Base32;
 /** The rules for a password or a TOTP app that a person chooses. Its checks refuse with {@link AccountRefusal}. Thread-safe. */
 public final class NewCredentials {
     /** One less than for a password alone, because each login needs a code too, and Bitwarden proposes 14. */
-    public static final int SHORTEST = 14;
+    public static final int MIN_LENGTH = 14;
 
-    private static final int LEAST_VARIETY = 6;
+    private static final int MIN_VARIETY = 6;
     private static final Pattern SECRET = Pattern.compile("[A-Z2-7]{32}");
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -61,9 +61,10 @@ public final class NewCredentials {
     }
 
     static void checkPassword(String password, String name) {
-        if (password.length() > PasswordHashing.LONGEST || password.codePointCount(0, password.length()) < SHORTEST) {
+        if (password.length() > PasswordHashing.MAX_LENGTH
+                || password.codePointCount(0, password.length()) < MIN_LENGTH) {
             throw new AccountRefusal(
-                    "The password must have " + SHORTEST + " to " + PasswordHashing.LONGEST + " characters.");
+                    "The password must have " + MIN_LENGTH + " to " + PasswordHashing.MAX_LENGTH + " characters.");
         }
         String rest = password.toLowerCase(Locale.ROOT);
         for (String word : OBVIOUS) {
@@ -73,7 +74,7 @@ public final class NewCredentials {
                         .codePoints()
                         .distinct()
                         .count()
-                < LEAST_VARIETY) {
+                < MIN_VARIETY) {
             throw new AccountRefusal(
                     "That password is too easy to guess. Take several unrelated words, or let a password manager choose.");
         }

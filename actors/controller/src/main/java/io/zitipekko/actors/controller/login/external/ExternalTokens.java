@@ -64,7 +64,7 @@ import org.jspecify.annotations.Nullable;
  * checked before audience and times, so that forged tokens reveal nothing about them.
  */
 public final class ExternalTokens {
-    static final int LONGEST = 60 * 1024;
+    static final int MAX_LENGTH = 60 * 1024;
 
     /** Tolerance for providers whose clocks are ahead. */
     static final Duration EARLY = Duration.ofSeconds(30);
@@ -350,8 +350,8 @@ public final class ExternalTokens {
     }
 
     private CompletionStage<Judgement> judge(String token, Function<String, Optional<ExternalJwtSigner>> signers) {
-        if (token.length() > LONGEST) {
-            return unknown("a token of " + token.length() + " characters (expected: at most " + LONGEST + ")");
+        if (token.length() > MAX_LENGTH) {
+            return unknown("a token of " + token.length() + " characters (expected: at most " + MAX_LENGTH + ")");
         }
         ForeignToken jwt;
         JWTClaimsSet claims;

@@ -59,9 +59,9 @@ public final class JobTokens {
     }
 
     private static ForeignToken parse(JoinRule rule, String token) {
-        if (token.length() > ExternalTokens.LONGEST) {
+        if (token.length() > ExternalTokens.MAX_LENGTH) {
             throw new Refusal(
-                    "it has " + token.length() + " characters (expected: at most " + ExternalTokens.LONGEST + ")");
+                    "it has " + token.length() + " characters (expected: at most " + ExternalTokens.MAX_LENGTH + ")");
         }
         ForeignToken jwt;
         try {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * the first address. Its methods block.
  */
 final class KeyDownload {
-    private static final int LARGEST_ANSWER = 1024 * 1024;
+    private static final int MAX_ANSWER_SIZE = 1024 * 1024;
 
     private final KeyFetchSettings settings;
     private final AddressGuard guard;
@@ -125,8 +125,8 @@ final class KeyDownload {
     }
 
     private static String body(Response response) throws IOException {
-        if (response.body().source().request(LARGEST_ANSWER + 1L)) {
-            throw new IOException("response larger than " + LARGEST_ANSWER + " bytes");
+        if (response.body().source().request(MAX_ANSWER_SIZE + 1L)) {
+            throw new IOException("response larger than " + MAX_ANSWER_SIZE + " bytes");
         }
         return response.body().source().readString(StandardCharsets.UTF_8);
     }

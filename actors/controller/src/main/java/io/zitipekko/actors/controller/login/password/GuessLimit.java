@@ -35,7 +35,7 @@ public final class GuessLimit {
     static final int FREE_FOR_ALL_USERS = 100;
 
     /** Leaves the time for the answer within a client's timeout. */
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(6);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(6);
 
     static final int MAX_RUNNING = 4;
     static final int MAX_WAITING = 64;
@@ -114,7 +114,7 @@ public final class GuessLimit {
         Instant now = clock.instant();
         Duration wait = Collections.max(
                 List.of(Duration.ZERO, targets.delay(target, now), addresses.delay(target.address(), now)));
-        if (wait.compareTo(LONGEST_WAIT) > 0) {
+        if (wait.compareTo(MAX_WAIT) > 0) {
             throw BoundedWork.Overloaded.because(
                     "this address has sent too many wrong passwords: try again in a few seconds");
         }
@@ -133,7 +133,7 @@ public final class GuessLimit {
     /** Each key has some free guesses, and gets one back in each interval. */
     private static final class Allowance {
         /** Beyond this, the key that was wrong longest ago is forgotten. */
-        private static final int MOST_KEYS = 100_000;
+        private static final int MAX_KEYS = 100_000;
 
         private final int free;
         private final Duration interval;
@@ -155,7 +155,7 @@ public final class GuessLimit {
             Instant before = Objects.requireNonNullElse(restored.remove(key), now);
             restored.put(key, (before.isAfter(now) ? before : now).plus(interval));
             Iterator<Instant> oldest = restored.values().iterator();
-            while (oldest.hasNext() && (!oldest.next().isAfter(now) || restored.size() > MOST_KEYS)) {
+            while (oldest.hasNext() && (!oldest.next().isAfter(now) || restored.size() > MAX_KEYS)) {
                 oldest.remove();
             }
         }

@@ -34,7 +34,7 @@ public record PasswordAccount(
     private static final int CONFLICT_RETRIES = 25;
 
     /** The default administrator's lockout always expires, because nobody else may be able to enable it again. */
-    private static final Duration LONGEST_OF_DEFAULT_ADMINISTRATOR = Duration.ofHours(1);
+    private static final Duration MAX_FOR_DEFAULT_ADMINISTRATOR = Duration.ofHours(1);
 
     /** Empty if the authenticator does not exist or has no password. */
     public static Optional<PasswordAccount> of(ModelView view, AuthenticatorId id) {
@@ -124,8 +124,8 @@ public record PasswordAccount(
 
     private Change lockout(Instant now) {
         Duration time = Duration.ofMinutes(policy.updbLockoutMinutes());
-        if (identity.defaultAdmin() && (time.isZero() || time.compareTo(LONGEST_OF_DEFAULT_ADMINISTRATOR) > 0)) {
-            time = LONGEST_OF_DEFAULT_ADMINISTRATOR;
+        if (identity.defaultAdmin() && (time.isZero() || time.compareTo(MAX_FOR_DEFAULT_ADMINISTRATOR) > 0)) {
+            time = MAX_FOR_DEFAULT_ADMINISTRATOR;
         }
         return new Change.Put<>(
                 Identities.TYPE, identity.withDisabled(now, time.isZero() ? null : now.plus(time)), identity);

@@ -13,10 +13,10 @@ import java.util.concurrent.CompletionStage;
  */
 public final class PasswordHashing {
     /** Maximum length of a password. Longer ones are refused without hashing. */
-    public static final int LONGEST = 100;
+    public static final int MAX_LENGTH = 100;
 
     /** Minimum length of a password under every policy. */
-    public static final int SHORTEST = 5;
+    public static final int MIN_LENGTH = 5;
 
     private final BoundedWork work;
     private final SecureRandom random = new SecureRandom();

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class PasswordLogin {
     private static final Logger LOG = LoggerFactory.getLogger(PasswordLogin.class);
 
-    private static final int LONGEST_USERNAME = 100;
+    private static final int MAX_USERNAME_LENGTH = 100;
 
     /** A login works without a quorum, so it waits no longer than this for a write. */
     private static final Duration STRENGTHENED_WITHIN = Duration.ofSeconds(2);
@@ -63,12 +63,12 @@ public final class PasswordLogin {
      * @param from the client's IP address, perhaps with a port
      */
     public CompletionStage<LoginCheck> check(String username, String password, String from) {
-        String counted = TypedText.normalized(username.substring(0, Math.min(username.length(), LONGEST_USERNAME)));
+        String counted = TypedText.normalized(username.substring(0, Math.min(username.length(), MAX_USERNAME_LENGTH)));
         return guesses.run(from, counted, () -> check(username, password));
     }
 
     private CompletionStage<LoginCheck> check(String username, String password) {
-        if (username.length() > LONGEST_USERNAME || password.length() > PasswordHashing.LONGEST) {
+        if (username.length() > MAX_USERNAME_LENGTH || password.length() > PasswordHashing.MAX_LENGTH) {
             return CompletableFuture.completedFuture(new LoginCheck.Failed("username or password is too long"));
         }
         ModelView view = model.view();

@@ -18,14 +18,14 @@ public final class PasswordRules {
     public static Optional<String> broken(ModelView view, IdentityId identity, String password) {
         Optional<AuthPolicy> policy =
                 view.get(Identities.TYPE, identity).flatMap(known -> view.get(AuthPolicies.TYPE, known.authPolicyId()));
-        int shortest = policy.map(known -> Math.max(known.updbMinPasswordLength(), PasswordHashing.SHORTEST))
-                .orElse(PasswordHashing.SHORTEST);
-        int length = password.length() > PasswordHashing.LONGEST
+        int shortest = policy.map(known -> Math.max(known.updbMinPasswordLength(), PasswordHashing.MIN_LENGTH))
+                .orElse(PasswordHashing.MIN_LENGTH);
+        int length = password.length() > PasswordHashing.MAX_LENGTH
                 ? password.length()
                 : password.codePointCount(0, password.length());
-        if (length < shortest || length > PasswordHashing.LONGEST) {
+        if (length < shortest || length > PasswordHashing.MAX_LENGTH) {
             return Optional.of("a password of " + length + " characters (expected: " + shortest + " to "
-                    + PasswordHashing.LONGEST + ")");
+                    + PasswordHashing.MAX_LENGTH + ")");
         }
         List<String> missing =
                 policy.map(known -> missing(known.updbComplexity(), password)).orElse(List.of());

@@ -57,7 +57,7 @@ public final class TotpEnrollments {
     private static final int SECRET_BYTES = 20;
 
     /** Apps cut off longer names, and a QR code has limited space. */
-    private static final int LONGEST_NAME = 100;
+    private static final int MAX_NAME_LENGTH = 100;
 
     /** Attempts to write an answer. One fails only if another controller has changed the enrollment. */
     private static final int ATTEMPTS = 50;
@@ -321,9 +321,9 @@ public final class TotpEnrollments {
 
     /** The address that an authenticator app reads as text or as a QR code. Contains the secret. */
     public String provisioningUrl(Mfa mfa, String identityName) {
-        String name = identityName.codePointCount(0, identityName.length()) <= LONGEST_NAME
+        String name = identityName.codePointCount(0, identityName.length()) <= MAX_NAME_LENGTH
                 ? identityName
-                : identityName.substring(0, identityName.offsetByCodePoints(0, LONGEST_NAME));
+                : identityName.substring(0, identityName.offsetByCodePoints(0, MAX_NAME_LENGTH));
         return TotpCode.url(issuer, name, mfa.secret());
     }
 

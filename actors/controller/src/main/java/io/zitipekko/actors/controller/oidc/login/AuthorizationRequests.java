@@ -39,15 +39,15 @@ public final class AuthorizationRequests {
      * Length of the longest id in characters. OpenZiti's C SDK before 1.15 cuts each path of a log-in after 255
      * characters, and the longest one is {@code /oidc/login/username?authRequestID=ID}.
      */
-    static final int LONGEST_ID = 219;
+    static final int MAX_ID_LENGTH = 219;
 
     private static final String ALGORITHM = "HmacSHA256";
     private static final int SIGNATURE_BYTES = 16;
     private static final int KEY_BYTES = 16;
-    private static final int LONGEST_IN_ID = LONGEST_ID * 3 / 4 - SIGNATURE_BYTES;
-    private static final int LONGEST = 4096;
+    private static final int MAX_LENGTH_IN_ID = MAX_ID_LENGTH * 3 / 4 - SIGNATURE_BYTES;
+    private static final int MAX_LENGTH = 4096;
 
-    static final int MOST_LONG_REQUESTS = 2_000;
+    static final int MAX_LONG_REQUESTS = 2_000;
 
     /** A request that is too long for an id. Its owner is the client's address. */
     private record LongRequest(String address, Instant end, byte[] bytes) {}
@@ -60,7 +60,7 @@ public final class AuthorizationRequests {
     public AuthorizationRequests(InstantSource clock) {
         this.clock = clock;
         this.longRequests = new ExpiringTable<>(
-                MOST_LONG_REQUESTS, MOST_LONG_REQUESTS, LongRequest::address, LongRequest::end, clock);
+                MAX_LONG_REQUESTS, MAX_LONG_REQUESTS, LongRequest::address, LongRequest::end, clock);
         byte[] bytes = new byte[32];
         random.nextBytes(bytes);
         this.secret = new SecretKeySpec(bytes, ALGORITHM);
@@ -91,7 +91,7 @@ public final class AuthorizationRequests {
 
     /**
      * The id by which {@link #find} finds the request. It contains only letters, digits, {@code -} and {@code _}, and has
-     * at most {@value #LONGEST_ID} characters.
+     * at most {@value #MAX_ID_LENGTH} characters.
      *
      * @param address address of the client
      * @throws OidcException if the client's texts together are too long
@@ -115,10 +115,10 @@ public final class AuthorizationRequests {
             throw new UncheckedIOException(e);
         }
         byte[] whole = bytes.toByteArray();
-        if (whole.length > LONGEST) {
+        if (whole.length > MAX_LENGTH) {
             throw tooLong();
         }
-        if (whole.length <= LONGEST_IN_ID) {
+        if (whole.length <= MAX_LENGTH_IN_ID) {
             return signed(whole);
         }
         longRequests.put(request.key(), new LongRequest(address, clock.instant().plus(LIFETIME_IN_BROWSER), whole));
@@ -133,7 +133,7 @@ public final class AuthorizationRequests {
 
     /** The request with this id; empty if the request has expired or this process did not create the id. */
     public Optional<AuthorizationRequest> find(String id) {
-        if (id.isEmpty() || id.length() > LONGEST_ID) {
+        if (id.isEmpty() || id.length() > MAX_ID_LENGTH) {
             return Optional.empty();
         }
         byte[] bytes;
@@ -151,7 +151,7 @@ public final class AuthorizationRequests {
         Optional<byte[]> whole =
                 length == KEY_BYTES ? longRequests.get(encode(signed)).map(LongRequest::bytes) : Optional.of(signed);
         return whole.map(AuthorizationRequests::read)
-                .filter(request -> clock.instant().isBefore(request.startedAt().plus(TokenLogins.LONGEST)));
+                .filter(request -> clock.instant().isBefore(request.startedAt().plus(TokenLogins.MAX_DURATION)));
     }
 
     private static AuthorizationRequest read(byte[] bytes) {
@@ -196,7 +196,7 @@ public final class AuthorizationRequests {
     }
 
     private static void write(DataOutputStream out, String text) throws IOException {
-        if (text.length() > LONGEST || out.size() > LONGEST) {
+        if (text.length() > MAX_LENGTH || out.size() > MAX_LENGTH) {
             throw tooLong();
         }
         ShortTexts.write(out, text);
@@ -218,6 +218,6 @@ public final class AuthorizationRequests {
     private static OidcException tooLong() {
         return new OidcException(
                 OidcException.Code.INVALID_REQUEST,
-                "the request parameters are too long (expected: at most " + LONGEST + " bytes in total)");
+                "the request parameters are too long (expected: at most " + MAX_LENGTH + " bytes in total)");
     }
 }

@@ -8,15 +8,15 @@ import java.util.Optional;
 
 /** The logins from their accepted first factor until their code is redeemed. Their owners are identities. */
 final class OpenLogins extends ExpiringTable<OpenLogin> {
-    static final int MOST = 10_000;
-    static final int MOST_OF_IDENTITY = 100;
+    static final int MAX_COUNT = 10_000;
+    static final int MAX_OF_IDENTITY = 100;
 
     OpenLogins(InstantSource clock) {
         super(
-                MOST,
-                MOST_OF_IDENTITY,
+                MAX_COUNT,
+                MAX_OF_IDENTITY,
                 login -> login.claims().identityId(),
-                login -> login.request().startedAt().plus(TokenLogins.LONGEST),
+                login -> login.request().startedAt().plus(TokenLogins.MAX_DURATION),
                 clock);
     }
 

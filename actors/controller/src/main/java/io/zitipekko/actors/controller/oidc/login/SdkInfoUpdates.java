@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 final class SdkInfoUpdates {
     private static final Logger LOG = LoggerFactory.getLogger(SdkInfoUpdates.class);
     private static final Duration PERIOD = Duration.ofMinutes(10);
-    private static final int MOST_IN_PERIOD = 10;
-    private static final int MOST_IDENTITIES = 10_000;
+    private static final int MAX_IN_PERIOD = 10;
+    private static final int MAX_IDENTITIES = 10_000;
 
     private final Model model;
     private final InstantSource clock;
@@ -49,10 +49,10 @@ final class SdkInfoUpdates {
             oldest.remove();
         }
         Period period = periods.get(identity);
-        if (period != null && period.stored() >= MOST_IN_PERIOD) {
+        if (period != null && period.stored() >= MAX_IN_PERIOD) {
             return false;
         }
-        if (period == null && periods.size() >= MOST_IDENTITIES) {
+        if (period == null && periods.size() >= MAX_IDENTITIES) {
             periods.remove(periods.keySet().iterator().next());
         }
         periods.put(identity, period == null ? new Period(now, 1) : new Period(period.since(), period.stored() + 1));

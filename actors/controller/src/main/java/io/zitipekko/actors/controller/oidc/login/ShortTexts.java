@@ -20,13 +20,13 @@ import java.util.regex.Pattern;
 final class ShortTexts {
     private static final int KNOWN = 0x40;
     private static final int SIX_BITS = 0x80;
-    private static final int MOST_OF_SIX_BITS = 0x7f;
+    private static final int MAX_OF_SIX_BITS = 0x7f;
 
     /** The texts that SDKs send most. */
     private static final List<String> TEXTS = List.of("", "openziti", "native", "openid", "offline_access");
 
     /** States, nonces and code challenges consist of these characters. */
-    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9_-]{4," + MOST_OF_SIX_BITS + "}");
+    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9_-]{4," + MAX_OF_SIX_BITS + "}");
 
     private ShortTexts() {}
 

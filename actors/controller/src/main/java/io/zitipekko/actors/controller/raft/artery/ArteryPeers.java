@@ -43,7 +43,7 @@ public final class ArteryPeers {
     private static final String PEER_ACTOR = "ziti-model-log";
 
     /** A refusal comes at once. */
-    private static final int LONGEST_CONNECT_MILLIS = 300;
+    private static final int MAX_CONNECT_MILLIS = 300;
 
     private static final Duration LOOK_UP = Duration.ofSeconds(2);
 
@@ -210,7 +210,7 @@ public final class ArteryPeers {
     private static boolean isRefused(String address) {
         try (Socket socket = new Socket()) {
             HostPort peer = HostPort.parse(address);
-            socket.connect(new InetSocketAddress(peer.host(), peer.port()), LONGEST_CONNECT_MILLIS);
+            socket.connect(new InetSocketAddress(peer.host(), peer.port()), MAX_CONNECT_MILLIS);
             return false;
         } catch (ConnectException refused) {
             // A machine that is silent or out of reach has other exceptions. The message is in the system's language.
@@ -236,7 +236,7 @@ public final class ArteryPeers {
     /** As {@link #askAt}, but fails soon when nothing listens there. */
     public CompletableFuture<byte[]> askIfRunning(String address, RaftOperation operation, byte[] body) {
         CompletableFuture<byte[]> answer = askAt(address, operation, body);
-        Timers.of(system).once(Duration.ofMillis(LONGEST_CONNECT_MILLIS), () -> {
+        Timers.of(system).once(Duration.ofMillis(MAX_CONNECT_MILLIS), () -> {
             if (!answer.isDone() && isRefused(address)) {
                 answer.completeExceptionally(new ConnectException("nothing is listening at " + address));
             }

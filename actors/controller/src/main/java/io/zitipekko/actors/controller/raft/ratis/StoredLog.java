@@ -54,7 +54,7 @@ record StoredLog(
     /** The end of the name of both wanted types. */
     private static final byte[] KIND = Controllers.TYPE.name().getBytes(StandardCharsets.UTF_8);
 
-    static final SizeInBytes LARGEST_ENTRY = SizeInBytes.valueOf(LogEntry.MAX_BYTES + 64 * 1024);
+    static final SizeInBytes MAX_ENTRY_SIZE = SizeInBytes.valueOf(LogEntry.MAX_BYTES + 64 * 1024);
 
     /**
      * Reads the whole log.
@@ -73,7 +73,7 @@ record StoredLog(
             LogSegment.readSegmentFile(
                     segment.getPath().toFile(),
                     segment.getStartEnd(),
-                    LARGEST_ENTRY,
+                    MAX_ENTRY_SIZE,
                     CorruptionPolicy.EXCEPTION,
                     null,
                     reader);

@@ -72,7 +72,7 @@ public final class StoredModel {
             LogSegment.readSegmentFile(
                     segment.getPath().toFile(),
                     segment.getStartEnd(),
-                    StoredLog.LARGEST_ENTRY,
+                    StoredLog.MAX_ENTRY_SIZE,
                     isOpen(segment.getPath()) ? CorruptionPolicy.WARN_AND_RETURN : CorruptionPolicy.EXCEPTION,
                     null,
                     reader);

@@ -201,7 +201,7 @@ public final class SessionCertificates {
         return all.stream()
                 .filter(certificate -> stored.certFingerprints().indexOf(certificate.fingerprint()) != 0)
                 .sorted(Comparator.comparing(certificate -> certificate.meta().createdAt()))
-                .limit(Math.max(0, all.size() + 1 - ApiSessionCertificates.MOST))
+                .limit(Math.max(0, all.size() + 1 - ApiSessionCertificates.MAX_COUNT))
                 .toList();
     }
 

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  */
 public record SignedSessionId(ServiceId service, PolicyType type) {
     /** The C SDK cuts a path after 127 characters, and {@code /sessions/} has ten. */
-    private static final int LONGEST = 117;
+    private static final int MAX_LENGTH = 117;
 
     private static final Pattern FORM = Pattern.compile("[0-9a-f-]{36}\\.([db])\\.([A-Za-z0-9._~-]+)");
 
@@ -22,7 +22,8 @@ public record SignedSessionId(ServiceId service, PolicyType type) {
     static SessionId create(ServiceId service, PolicyType type) {
         String random = UUID.randomUUID().toString();
         String speaking = random + (type == PolicyType.DIAL ? ".d." : ".b.") + service;
-        boolean usable = speaking.length() <= LONGEST && FORM.matcher(speaking).matches();
+        boolean usable =
+                speaking.length() <= MAX_LENGTH && FORM.matcher(speaking).matches();
         return new SessionId(usable ? speaking : random);
     }
 

@@ -75,7 +75,7 @@ public record StoredApiSessions(
         InstantSource clock)
         implements ApiSessions {
     private static final Logger LOG = LoggerFactory.getLogger(StoredApiSessions.class);
-    private static final int LONGEST_TOKEN = 256;
+    private static final int MAX_TOKEN_LENGTH = 256;
 
     @Override
     public CompletionStage<AuthenticationResult> authenticateByCertificate(
@@ -213,7 +213,7 @@ public record StoredApiSessions(
 
     @Override
     public Optional<AuthenticatedSession> resolve(String token) {
-        if (token.isEmpty() || token.length() > LONGEST_TOKEN) {
+        if (token.isEmpty() || token.length() > MAX_TOKEN_LENGTH) {
             return Optional.empty();
         }
         ModelView view = model.view();

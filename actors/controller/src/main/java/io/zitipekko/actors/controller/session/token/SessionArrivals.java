@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
  * Thread-safe.
  */
 public final class SessionArrivals {
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(2);
 
     /** Older sessions are known everywhere. Allows for the difference of two controllers' clocks. */
     private static final Duration NEW = Duration.ofSeconds(30);
@@ -85,7 +85,7 @@ public final class SessionArrivals {
         // The change may have arrived before the entry was there.
         wake(entry);
         return entry.arrived()
-                .completeOnTimeout(null, LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)
+                .completeOnTimeout(null, MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)
                 .whenCompleteAsync((_, _) -> waiting.remove(entry), executor);
     }
 

@@ -33,7 +33,7 @@ public final class TokenLogins {
      * How long a log-in may take from its start to its tokens. OpenZiti's programs ask for a one-time password only once,
      * perhaps at night. Revocations are kept for longer, because they also end the log-ins that are under way.
      */
-    public static final Duration LONGEST = Duration.ofDays(1);
+    public static final Duration MAX_DURATION = Duration.ofDays(1);
 
     /** The method {@code amr} of a log-in with a certificate. */
     public static final String CERTIFICATE = "cert";

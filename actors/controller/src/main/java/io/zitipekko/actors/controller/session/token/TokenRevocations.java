@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Revokes access tokens and refresh tokens at all controllers and routers (protocol/05 section 6.6). Thread-safe. */
 public final class TokenRevocations {
-    static final int MOST_OF_ONE = 1000;
+    static final int MAX_OF_ONE = 1000;
 
     private static final int TRIES = 5;
 
@@ -39,7 +39,7 @@ public final class TokenRevocations {
 
     /** How long a revocation is needed: until all earlier tokens have expired and all earlier log-ins have ended. */
     static Duration lifetime(Duration longestToken) {
-        return longestToken.compareTo(TokenLogins.LONGEST) < 0 ? TokenLogins.LONGEST : longestToken;
+        return longestToken.compareTo(TokenLogins.MAX_DURATION) < 0 ? TokenLogins.MAX_DURATION : longestToken;
     }
 
     /**
@@ -54,7 +54,7 @@ public final class TokenRevocations {
     }
 
     /**
-     * Revokes the tokens of an API session for its identity, for example at a log-out. After {@value #MOST_OF_ONE} such
+     * Revokes the tokens of an API session for its identity, for example at a log-out. After {@value #MAX_OF_ONE} such
      * revocations, a single one for all tokens of the identity replaces them. So an identity cannot fill the model with
      * log-ins and log-outs.
      */
@@ -73,7 +73,7 @@ public final class TokenRevocations {
         List<Revocation> former = model.view().findAll(Revocations.TYPE, Revocations.BY_IDENTITY, identity).stream()
                 .filter(revocation -> revocation.issuedBefore() == null)
                 .toList();
-        if (former.size() < MOST_OF_ONE) {
+        if (former.size() < MAX_OF_ONE) {
             return put(revocation(type, id, Map.of(), identity), author, TRIES);
         }
         return put(revocation(Revocation.Type.IDENTITY, identity.value(), Map.of(), null), author, TRIES)

@@ -291,7 +291,7 @@ class RecordedHistoryTest {
         try (Sql sql = new Sql(folder.resolve(HistoryFile.NAME), false)) {
             sql.script(
                     "DROP TRIGGER added; DROP TRIGGER use_added; WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT "
-                            + Timelines.MOST_RECORDS
+                            + Timelines.MAX_RECORDS
                             + ") INSERT INTO records(position, account, kind, result, service, millis, verified, count, detail)"
                             + " SELECT position + 3600000000 + i, account, 0, 0, service, 1, 0, 1, '' FROM n, (SELECT * FROM records LIMIT 1);"
                             + " INSERT INTO gaps SELECT " + Cause.SIZE_LIMIT.ordinal()

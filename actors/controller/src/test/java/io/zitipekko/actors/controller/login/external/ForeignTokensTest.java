@@ -120,8 +120,8 @@ final class ForeignTokensTest {
                         "signature",
                         good.substring(0, good.lastIndexOf('.')) + other.substring(other.lastIndexOf('.'))),
                 Arguments.of("signed JWT", "bnVsbA.bnVsbA.c2ln"),
-                Arguments.of("signed JWT", "a".repeat(ExternalTokens.LONGEST)),
-                Arguments.of("at most", "a".repeat(ExternalTokens.LONGEST + 1)));
+                Arguments.of("signed JWT", "a".repeat(ExternalTokens.MAX_LENGTH)),
+                Arguments.of("at most", "a".repeat(ExternalTokens.MAX_LENGTH + 1)));
     }
 
     @ParameterizedTest(name = "{0}")

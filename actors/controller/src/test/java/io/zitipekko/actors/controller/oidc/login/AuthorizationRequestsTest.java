@@ -59,7 +59,7 @@ class AuthorizationRequestsTest {
                 AuthorizationRequest begun = begin(letter.repeat(length));
                 String id = requests.idOf(begun, CLIENT);
 
-                assertThat(id).hasSizeLessThanOrEqualTo(AuthorizationRequests.LONGEST_ID);
+                assertThat(id).hasSizeLessThanOrEqualTo(AuthorizationRequests.MAX_ID_LENGTH);
                 assertThat(requests.find(id)).contains(begun);
             }
         }
@@ -78,7 +78,7 @@ class AuthorizationRequestsTest {
     }
 
     private void fillWithLongRequests(String address) {
-        for (int i = 0; i < AuthorizationRequests.MOST_LONG_REQUESTS; i++) {
+        for (int i = 0; i < AuthorizationRequests.MAX_LONG_REQUESTS; i++) {
             requests.idOf(begin(".".repeat(300)), address);
         }
     }

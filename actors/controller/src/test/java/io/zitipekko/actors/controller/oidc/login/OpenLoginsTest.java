@@ -41,24 +41,24 @@ class OpenLoginsTest {
     @Test
     void oneIdentityFillsItsOwnPlacesOnly() {
         logins.put(login("kept", "alice"));
-        for (int i = 0; i < 3 * OpenLogins.MOST_OF_IDENTITY; i++) {
+        for (int i = 0; i < 3 * OpenLogins.MAX_OF_IDENTITY; i++) {
             logins.put(login("k" + i, "mallory"));
         }
 
-        assertThat(logins.size()).isEqualTo(OpenLogins.MOST_OF_IDENTITY + 1);
+        assertThat(logins.size()).isEqualTo(OpenLogins.MAX_OF_IDENTITY + 1);
         assertThat(logins.get("kept")).isPresent();
         assertThat(logins.get("k0")).isEmpty();
     }
 
     @Test
     void theOldestMakesRoomWhenAllPlacesAreTaken() {
-        for (int i = 0; i <= OpenLogins.MOST; i++) {
+        for (int i = 0; i <= OpenLogins.MAX_COUNT; i++) {
             logins.put(login("k" + i, "identity" + i));
         }
 
-        assertThat(logins.size()).isEqualTo(OpenLogins.MOST);
+        assertThat(logins.size()).isEqualTo(OpenLogins.MAX_COUNT);
         assertThat(logins.get("k0")).isEmpty();
-        assertThat(logins.get("k" + OpenLogins.MOST)).isPresent();
+        assertThat(logins.get("k" + OpenLogins.MAX_COUNT)).isPresent();
     }
 
     @Test
@@ -66,13 +66,13 @@ class OpenLoginsTest {
         logins.put(login("waiting", "alice"));
         logins.put(login("first", "mallory"));
         logins.put(login("second", "mallory"));
-        for (int i = 4; i <= OpenLogins.MOST; i++) {
+        for (int i = 4; i <= OpenLogins.MAX_COUNT; i++) {
             logins.put(login("k" + i, "identity" + i));
         }
 
         logins.put(login("another", "bob"));
 
-        assertThat(logins.size()).isEqualTo(OpenLogins.MOST);
+        assertThat(logins.size()).isEqualTo(OpenLogins.MAX_COUNT);
         assertThat(logins.get("waiting")).isPresent();
         assertThat(logins.get("first")).isEmpty();
         assertThat(logins.get("second")).isPresent();

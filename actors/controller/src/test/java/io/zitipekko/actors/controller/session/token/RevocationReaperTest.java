@@ -72,7 +72,7 @@ class RevocationReaperTest {
                         .filter(done -> done.expiresAt() != null)
                         .isPresent());
         for (String id : List.of("ann", "default")) {
-            assertThat(revocation(id).orElseThrow().expiresAt()).isEqualTo(START.plus(TokenLogins.LONGEST));
+            assertThat(revocation(id).orElseThrow().expiresAt()).isEqualTo(START.plus(TokenLogins.MAX_DURATION));
         }
     }
 

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param earlier the {@linkplain EarlierRevocations#marks marks} of those revocations
  */
 public record CommandOrigin(IdentityId identity, List<String> credentials, String earlier) implements Origin {
-    private static final int LONGEST_TEXT = 65_536;
+    private static final int MAX_TEXT_LENGTH = 65_536;
 
     public CommandOrigin {
         credentials = List.copyOf(credentials);
@@ -92,7 +92,7 @@ public record CommandOrigin(IdentityId identity, List<String> credentials, Strin
 
     /** Empty unless this is such a {@link #text}. */
     public static Optional<CommandOrigin> read(IdentityId identity, String text) {
-        if (text.length() > LONGEST_TEXT || !text.startsWith("/")) {
+        if (text.length() > MAX_TEXT_LENGTH || !text.startsWith("/")) {
             return Optional.empty();
         }
         try {

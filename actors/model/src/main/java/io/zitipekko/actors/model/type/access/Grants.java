@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** The entity type of grants. OpenZiti has none. */
 public final class Grants {
     /** From the start to the end, with all extensions. */
-    public static final Duration LONGEST = Duration.ofDays(90);
+    public static final Duration MAX_DURATION = Duration.ofDays(90);
 
     public static final int MAX_REASON_LENGTH = 500;
     public static final int MAX_PER_HOLDER = 1_000;
@@ -106,11 +106,11 @@ public final class Grants {
             }
             checkReason(grant.reason());
             Duration duration = Duration.between(grant.meta().createdAt(), grant.expiresAt());
-            if (duration.isNegative() || duration.isZero() || duration.compareTo(LONGEST) > 0) {
+            if (duration.isNegative() || duration.isZero() || duration.compareTo(MAX_DURATION) > 0) {
                 throw FieldRules.invalid(
                         "expiresAt",
                         grant.expiresAt(),
-                        "expected a time within " + LONGEST.toDays() + " days after the grant's start. For longer"
+                        "expected a time within " + MAX_DURATION.toDays() + " days after the grant's start. For longer"
                                 + " access, use a policy");
             }
             if (grant.personId() != null

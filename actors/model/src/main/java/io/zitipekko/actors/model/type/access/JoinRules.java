@@ -37,7 +37,7 @@ public final class JoinRules {
     private static final int MAX_PATTERNS = 100;
     private static final int MAX_LENGTH = 1024;
     private static final int MAX_JWKS_LENGTH = 64 << 10;
-    private static final Duration LONGEST = Duration.ofDays(7);
+    private static final Duration MAX_DURATION = Duration.ofDays(7);
 
     /** Each token of these platforms has such an audience unless its job asks for another. */
     private static final Pattern DEFAULT_AUDIENCE =
@@ -76,7 +76,7 @@ public final class JoinRules {
                         "roleAttributes", attribute, "'group:' and 'person:' are reserved for people's devices");
             }
         }
-        if (rule.lifetimeSeconds() < 1 || rule.lifetimeSeconds() > LONGEST.toSeconds()) {
+        if (rule.lifetimeSeconds() < 1 || rule.lifetimeSeconds() > MAX_DURATION.toSeconds()) {
             throw FieldRules.invalid("lifetimeSeconds", rule.lifetimeSeconds(), "expected a second to 7 days");
         }
         if (rule.maxJobs() < 1 || rule.maxJobs() > MAX_JOBS) {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public final class LikelyTwins {
     /** So many namesakes at each provider are enough to show that a name is common. */
-    private static final int MOST_NAMESAKES = 3;
+    private static final int MAX_NAMESAKES = 3;
 
     /** @param of the person whom it is like */
     public record Twin<E>(E twin, Person of) {}
@@ -93,7 +93,7 @@ public final class LikelyTwins {
                 .flatMap(person -> {
                     NameForms forms = NameForms.of(entities, person);
                     return indexes.stream()
-                            .flatMap(index -> index.like(forms, MOST_NAMESAKES))
+                            .flatMap(index -> index.like(forms, MAX_NAMESAKES))
                             .filter(other -> !(person.isPrepared() && other.isPrepared()))
                             .filter(other -> !Accounts.serves(entities, other) || person.providerId() == null)
                             .map(other -> new Twins.Pair(person, other));

@@ -40,7 +40,7 @@ final class NameForms {
                     + "|phone|iphone|android|mobile|tablet|ipad|linux|windows|home|work|office|old|new|pro|air|)[0-9]*");
 
     private static final int MAX_ADDRESSES = 10;
-    private static final int LONGEST_TEXT = 256;
+    private static final int MAX_TEXT_LENGTH = 256;
     private static final List<Boolean> BOTH = List.of(false, true);
 
     /** Whether a company's provider knows them. It keeps its accounts apart, so only an address links two of them. */
@@ -129,7 +129,7 @@ final class NameForms {
     }
 
     private static String lower(String text) {
-        return text.substring(0, Math.min(text.length(), LONGEST_TEXT)).toLowerCase(Locale.ROOT);
+        return text.substring(0, Math.min(text.length(), MAX_TEXT_LENGTH)).toLowerCase(Locale.ROOT);
     }
 
     private static List<String> words(String text) {

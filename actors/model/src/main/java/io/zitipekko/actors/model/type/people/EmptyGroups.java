@@ -37,11 +37,11 @@ import org.jspecify.annotations.Nullable;
  * Groups that {@link GroupNames#lost} explains get no warning here.
  */
 public final class EmptyGroups {
-    private static final int MOST_MATCHES = 3;
-    private static final int MOST_RULES = 3;
+    private static final int MAX_MATCHES = 3;
+    private static final int MAX_RULES = 3;
 
     /** The search for a typing mistake reads all groups, so only the first few get one. */
-    private static final int MOST_SEARCHES = 10;
+    private static final int MAX_SEARCHES = 10;
 
     private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
 
@@ -116,7 +116,7 @@ public final class EmptyGroups {
                 .sorted(Comparator.comparing(finding -> finding.matches().isEmpty()))
                 .toList();
         List<String> sentences = new ArrayList<>();
-        findings.forEach(finding -> sentences.add(sentence(finding, sentences.size() < MOST_SEARCHES)));
+        findings.forEach(finding -> sentences.add(sentence(finding, sentences.size() < MAX_SEARCHES)));
         return sentences;
     }
 
@@ -173,7 +173,7 @@ public final class EmptyGroups {
                         .map(provider -> Groups.key(provider.groupPrefix(), name))
                         .filter(withProviderMembers::contains)
                         .sorted()
-                        .limit(MOST_MATCHES)
+                        .limit(MAX_MATCHES)
                         .toList()
                 : List.of();
     }
@@ -204,7 +204,7 @@ public final class EmptyGroups {
                         spellings(meant).flatMap(form -> bySpelling.getOrDefault(form, List.of()).stream()))
                 .filter(other -> !other.equals(key) && (!hasMembers || withProviderMembers.contains(other)))
                 .distinct()
-                .limit(MOST_MATCHES)
+                .limit(MAX_MATCHES)
                 .toList();
     }
 
@@ -221,9 +221,9 @@ public final class EmptyGroups {
         NamedGroup group = finding.group();
         List<String> matches =
                 finding.matches().isEmpty() && search ? allowed(group, similar(group.key())) : finding.matches();
-        int more = finding.rules().size() - MOST_RULES;
+        int more = finding.rules().size() - MAX_RULES;
         return "'" + PlainText.of(group.written()) + "' is named by "
-                + finding.rules().stream().limit(MOST_RULES).map(PlainText::of).collect(Collectors.joining(" and "))
+                + finding.rules().stream().limit(MAX_RULES).map(PlainText::of).collect(Collectors.joining(" and "))
                 + (more > 0 ? " and " + more + " more" : "")
                 + ", but nobody has it" + (finding.hasMembers() ? " from the provider" : "")
                 + SimilarNames.question(matches.stream()

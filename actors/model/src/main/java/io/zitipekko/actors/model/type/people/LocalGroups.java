@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * when the provider takes it away. Pure.
  */
 public final class LocalGroups {
-    private static final int MOST_NAMES = 5;
+    private static final int MAX_NAMES = 5;
 
     private LocalGroups() {}
 
@@ -58,10 +58,10 @@ public final class LocalGroups {
                 .filter(entry -> has.test(entry.getValue()))
                 .map(entry -> "'" + entry.getKey() + "'")
                 .toList();
-        int more = names.size() - MOST_NAMES;
+        int more = names.size() - MAX_NAMES;
         return names.isEmpty()
                 ? Stream.empty()
-                : Stream.of(what + " (" + names.stream().limit(MOST_NAMES).collect(Collectors.joining(", "))
+                : Stream.of(what + " (" + names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
                         + (more > 0 ? " and " + more + " more)" : ")"));
     }
 

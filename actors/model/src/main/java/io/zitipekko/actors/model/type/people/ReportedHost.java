@@ -11,7 +11,7 @@ import io.zitipekko.transport.refusal.PlainText;
  * @param system such as {@code macOS 15.2}
  */
 public record ReportedHost(String name, String system) {
-    private static final int LONGEST = 63;
+    private static final int MAX_LENGTH = 63;
 
     public static ReportedHost of(Identity identity) {
         String os = text(identity, "os");
@@ -26,7 +26,7 @@ public record ReportedHost(String name, String system) {
 
     private static String text(Identity identity, String field) {
         return identity.envInfo().get(field) instanceof String text
-                ? PlainText.of(text.substring(0, Math.min(text.length(), LONGEST)))
+                ? PlainText.of(text.substring(0, Math.min(text.length(), MAX_LENGTH)))
                         .strip()
                 : "";
     }

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 public final class SsoProviders {
     public static final Duration USUAL_PERIOD = Duration.ofDays(7);
 
-    private static final Duration SHORTEST_PERIOD = Duration.ofMinutes(1);
-    private static final Duration LONGEST_PERIOD = Duration.ofDays(365);
+    private static final Duration MIN_PERIOD = Duration.ofMinutes(1);
+    private static final Duration MAX_PERIOD = Duration.ofDays(365);
     private static final int MAX_VALUES = 100;
     private static final int MAX_LENGTH = 1024;
 
@@ -274,8 +274,8 @@ public final class SsoProviders {
             throw FieldRules.invalid(
                     "anyone", provider.anyone(), "say who may join: by domain or group, or else anyone");
         }
-        if (provider.loginPeriodSeconds() < SHORTEST_PERIOD.toSeconds()
-                || provider.loginPeriodSeconds() > LONGEST_PERIOD.toSeconds()) {
+        if (provider.loginPeriodSeconds() < MIN_PERIOD.toSeconds()
+                || provider.loginPeriodSeconds() > MAX_PERIOD.toSeconds()) {
             throw FieldRules.invalid(
                     "loginPeriodSeconds", provider.loginPeriodSeconds(), "expected 1 minute to 365 days");
         }

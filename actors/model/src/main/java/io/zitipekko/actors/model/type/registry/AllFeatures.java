@@ -120,6 +120,6 @@ public final class AllFeatures implements FeatureRules {
 
     @Override
     public Duration longestGrant() {
-        return Grants.LONGEST;
+        return Grants.MAX_DURATION;
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class SshKeys {
 
     public static final int MAX_PER_PERSON = 10;
-    public static final int LONGEST_NAME = 100;
+    public static final int MAX_NAME_LENGTH = 100;
 
     private static final Key<SshKey> BY_PERSON =
             new Key<>("personId", key -> List.of(key.personId().value()));
@@ -36,8 +36,9 @@ public final class SshKeys {
 
     private static void check(SshKey key, @Nullable SshKey before, Entities entities) {
         requireCanonical(key.key());
-        if (key.name().length() > LONGEST_NAME) {
-            throw FieldRules.invalid("name", key.name().length(), "expected at most " + LONGEST_NAME + " characters");
+        if (key.name().length() > MAX_NAME_LENGTH) {
+            throw FieldRules.invalid(
+                    "name", key.name().length(), "expected at most " + MAX_NAME_LENGTH + " characters");
         }
         List<SshKey> others = of(entities, key.personId()).stream()
                 .filter(other -> !other.id().equals(key.id()))

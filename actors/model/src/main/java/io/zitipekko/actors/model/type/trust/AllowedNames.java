@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 public record AllowedNames(List<String> entries) {
     public static final String FIELD = "allowedNames";
 
-    private static final int MOST_ENTRIES = 100;
-    private static final int LONGEST_NAME = 253;
+    private static final int MAX_ENTRIES = 100;
+    private static final int MAX_NAME_LENGTH = 253;
     private static final Pattern LABEL = Pattern.compile("[a-z0-9_-]+");
     private static final Pattern LABEL_PATTERN = Pattern.compile("(?=.)[a-z0-9_-]*+\\*?[a-z0-9_-]*+");
     /** Such as {@code 10.0.0.*}, which would match no address. */
@@ -93,8 +93,8 @@ public record AllowedNames(List<String> entries) {
         if (entries.isEmpty() || entries.equals(before)) {
             return;
         }
-        if (entries.size() > MOST_ENTRIES) {
-            throw FieldRules.invalid(FIELD, entries.size(), "expected at most " + MOST_ENTRIES + " names");
+        if (entries.size() > MAX_ENTRIES) {
+            throw FieldRules.invalid(FIELD, entries.size(), "expected at most " + MAX_ENTRIES + " names");
         }
         for (String entry : entries) {
             if (AddressRange.tryParse(entry).isEmpty() && !isHostPattern(canonical(entry))) {
@@ -108,7 +108,7 @@ public record AllowedNames(List<String> entries) {
     }
 
     private static boolean isHostPattern(String entry) {
-        return entry.length() <= LONGEST_NAME
+        return entry.length() <= MAX_NAME_LENGTH
                 && !LIKE_AN_ADDRESS.matcher(entry).matches()
                 && Arrays.stream(labels(entry)).allMatch(LABEL_PATTERN.asMatchPredicate());
     }

@@ -34,9 +34,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class CertificateRenewal extends AbstractBehavior<CertificateRenewal.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewal.class);
-    private static final Duration LONGEST_BEFORE_END = Duration.ofDays(90);
+    private static final Duration MAX_TIME_BEFORE_END = Duration.ofDays(90);
     /** Certificates of a few weeks are renewed this early, too. */
-    private static final Duration LEAST_BEFORE_END = Duration.ofDays(7);
+    private static final Duration MIN_TIME_BEFORE_END = Duration.ofDays(7);
 
     private static final Backoff.Policy RETRY = Backoff.Policy.doubling(Duration.ofMinutes(1), Duration.ofHours(1));
 
@@ -193,8 +193,8 @@ public final class CertificateRenewal extends AbstractBehavior<CertificateRenewa
      */
     static Instant dueAt(Instant begin, Instant end, @Nullable Instant renewedAt) {
         Duration quarter = Duration.between(begin, end).dividedBy(4);
-        Duration early = quarter.compareTo(LONGEST_BEFORE_END) < 0 ? quarter : LONGEST_BEFORE_END;
-        Instant due = end.minus(early.compareTo(LEAST_BEFORE_END) < 0 ? LEAST_BEFORE_END : early);
+        Duration early = quarter.compareTo(MAX_TIME_BEFORE_END) < 0 ? quarter : MAX_TIME_BEFORE_END;
+        Instant due = end.minus(early.compareTo(MIN_TIME_BEFORE_END) < 0 ? MIN_TIME_BEFORE_END : early);
         if (renewedAt == null) {
             return due;
         }
@@ -215,7 +215,7 @@ public final class CertificateRenewal extends AbstractBehavior<CertificateRenewa
             renewedAt = clock.instant();
             warning.clear();
             LOG.info("router certificates renewed, valid until {}", end);
-            if (!clock.instant().isBefore(end.minus(LEAST_BEFORE_END))) {
+            if (!clock.instant().isBefore(end.minus(MIN_TIME_BEFORE_END))) {
                 warning.log(
                         LOG::warn,
                         "the new certificates already expire at " + end

@@ -84,7 +84,7 @@ final class RenewalExchange {
         CompletableFuture<EnrollmentCertsResponse> answer = new CompletableFuture<>();
         awaited = answer;
         boolean sent = controllers.send(
-                ControllerPreference.MOST_RESPONSIVE,
+                ControllerPreference.MAX_RESPONSIVE,
                 Lane.DEFAULT,
                 ControlMessages.of(
                         ControlContentType.ENROLLMENT_EXTEND_ROUTER_REQUEST,
@@ -186,7 +186,7 @@ final class RenewalExchange {
     }
 
     private CompletionStage<Message> request(Message message) {
-        return controllers.request(ControllerPreference.MOST_RESPONSIVE, Lane.DEFAULT, message, ANSWERED_WITHIN);
+        return controllers.request(ControllerPreference.MAX_RESPONSIVE, Lane.DEFAULT, message, ANSWERED_WITHIN);
     }
 
     /** No controller answered the request. */

@@ -28,8 +28,8 @@ public final class ListenerInspection {
     static final Duration PAUSE_AFTER_SILENCE = Duration.ofMillis(100);
 
     private static final int BIND = 2;
-    private static final int FEWEST_QUESTIONS = 3;
-    private static final Duration LONGEST = Duration.ofMinutes(10);
+    private static final int MIN_QUESTIONS = 3;
+    private static final Duration MAX_DURATION = Duration.ofMinutes(10);
 
     private ListenerInspection() {}
 
@@ -59,6 +59,6 @@ public final class ListenerInspection {
 
     /** Whether the SDK has been silent for so long that its listener must be removed. */
     static boolean isTooLong(int questions, long millis) {
-        return questions >= FEWEST_QUESTIONS && millis > LONGEST.toMillis();
+        return questions >= MIN_QUESTIONS && millis > MAX_DURATION.toMillis();
     }
 }

@@ -73,8 +73,8 @@ public final class TerminatorReconciler extends AbstractBehavior<TerminatorRecon
     /** Time in which a message that is on its way has arrived, and the controllers have shared it. */
     private static final Duration SETTLED = Duration.ofSeconds(1);
 
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
-    private static final Backoff.Policy RETRY = new Backoff.Policy(SETTLED, LONGEST_PAUSE, 2, Backoff.Jitter.NONE);
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
+    private static final Backoff.Policy RETRY = new Backoff.Policy(SETTLED, MAX_PAUSE, 2, Backoff.Jitter.NONE);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_REPAIRS = 256;
 
@@ -151,7 +151,7 @@ public final class TerminatorReconciler extends AbstractBehavior<TerminatorRecon
         long now = System.nanoTime();
         known.entrySet()
                 .removeIf(one -> !difference.ids().contains(one.getKey())
-                        && (difference.whole() || now - one.getValue().dueAt > LONGEST_PAUSE.toNanos()));
+                        && (difference.whole() || now - one.getValue().dueAt > MAX_PAUSE.toNanos()));
         int before = known.size();
         List<String> due = new ArrayList<>();
         for (String id : difference.ids()) {

@@ -47,7 +47,7 @@ public final class DevicePostures {
     static final Duration MEMORY = Duration.ofHours(25);
 
     /** The state outlives the channel by this time even while more than half of the memory is taken. */
-    static final Duration SHORTEST_MEMORY = Duration.ofHours(1);
+    static final Duration MIN_MEMORY = Duration.ofHours(1);
 
     private static final DeviceState SILENT = DeviceState.SILENT.withQuestioned(false);
     /** Memory counted for each device in addition to its state, in bytes. */
@@ -228,7 +228,7 @@ public final class DevicePostures {
 
     /**
      * Drops the states of sessions that have had no channel for {@link #MEMORY}. While more than half of the memory is
-     * taken, drops the longest absent ones after {@link #SHORTEST_MEMORY}.
+     * taken, drops the longest absent ones after {@link #MIN_MEMORY}.
      */
     void forgetAbsent(Predicate<ApiSessionId> connected) {
         Instant now = clock.instant();
@@ -241,7 +241,7 @@ public final class DevicePostures {
                 if (connected.test(id)) {
                     return new Known(known.device(), known.identity(), now, known.direct());
                 }
-                Duration memory = total.get() > MAX_TOTAL / 2 ? SHORTEST_MEMORY : MEMORY;
+                Duration memory = total.get() > MAX_TOTAL / 2 ? MIN_MEMORY : MEMORY;
                 if (known.heardAt().plus(memory).isAfter(now)) {
                     return known;
                 }

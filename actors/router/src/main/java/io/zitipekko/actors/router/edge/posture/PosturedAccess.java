@@ -104,9 +104,9 @@ public final class PosturedAccess implements ServiceAccess {
         return Stream.concat(
                         present,
                         devices.remembered(identity, wanted)
-                                .limit(DeviceReport.MOST)
+                                .limit(DeviceReport.MAX_COUNT)
                                 .map(state -> new DeviceReport(false, state)))
-                .limit(DeviceReport.MOST)
+                .limit(DeviceReport.MAX_COUNT)
                 .toList();
     }
 

@@ -43,7 +43,7 @@ public record EdgeSession(
         return controller
                 .filter(connected::contains)
                 .map(ControllerPreference::only)
-                .orElse(ControllerPreference.MOST_RESPONSIVE);
+                .orElse(ControllerPreference.MAX_RESPONSIVE);
     }
 
     /** The same session with a fresh access token. Once the identity has renewed, that lets the channel's certificate expire. */

@@ -15,7 +15,7 @@ public final class ExpiryAlarm {
      * Rights expire by the clock, but timers measure elapsed time. This interval limits the delay after the clock was
      * set forward.
      */
-    private static final Duration LOOK_AT_LEAST_EVERY = Duration.ofMillis(500);
+    private static final Duration MAX_CHECK_INTERVAL = Duration.ofMillis(500);
 
     private final InstantSource clock;
     private final CircuitTimer timer;
@@ -33,9 +33,8 @@ public final class ExpiryAlarm {
     public void set(Instant at) {
         cancel();
         Duration left = Duration.between(clock.instant(), at);
-        Duration pause = left.compareTo(LOOK_AT_LEAST_EVERY) > 0
-                ? LOOK_AT_LEAST_EVERY
-                : left.isNegative() ? Duration.ZERO : left;
+        Duration pause =
+                left.compareTo(MAX_CHECK_INTERVAL) > 0 ? MAX_CHECK_INTERVAL : left.isNegative() ? Duration.ZERO : left;
         next = timer.schedule(pause.toNanos(), wake);
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RemovedSessions {
     static final Duration MEMORY = Duration.ofMinutes(5);
-    private static final int MOST = 100_000;
+    private static final int MAX_COUNT = 100_000;
 
     private final Clock clock;
     private final LinkedHashMap<String, Instant> removed = new LinkedHashMap<>();
@@ -31,7 +31,7 @@ public final class RemovedSessions {
         Iterator<Instant> oldest = removed.values().iterator();
         while (oldest.hasNext()) {
             boolean old = !oldest.next().plus(MEMORY).isAfter(now);
-            if (!old && removed.size() <= MOST) {
+            if (!old && removed.size() <= MAX_COUNT) {
                 return;
             }
             oldest.remove();

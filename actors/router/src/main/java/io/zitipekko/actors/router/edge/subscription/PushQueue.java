@@ -19,7 +19,7 @@ final class PushQueue {
     /** The queue empties in this many ticks, unless it is very short or very long. */
     private static final int TICKS = 250;
 
-    private static final int MOST_PER_TICK = 10;
+    private static final int MAX_PER_TICK = 10;
 
     private final Predicate<Subscriber> push;
     private final Set<Subscriber> waiting = new LinkedHashSet<>();
@@ -40,7 +40,7 @@ final class PushQueue {
                 sent++;
             }
         }
-        perTick = Math.max(perTick, Math.min(MOST_PER_TICK, (waiting.size() + TICKS - 1) / TICKS));
+        perTick = Math.max(perTick, Math.min(MAX_PER_TICK, (waiting.size() + TICKS - 1) / TICKS));
     }
 
     void remove(Subscriber subscriber) {

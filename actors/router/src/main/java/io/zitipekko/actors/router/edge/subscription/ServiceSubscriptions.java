@@ -80,7 +80,7 @@ public final class ServiceSubscriptions extends AbstractBehavior<ServiceSubscrip
     private record Writable(Channel channel) implements Command {}
 
     /** With more changes, the SDK gets the complete state again. */
-    private static final int MOST_CHANGED = 1000;
+    private static final int MAX_CHANGED = 1000;
 
     /** Fewer known services than this are not worth a search for those that are gone. */
     private static final int FEW = 10_000;
@@ -219,7 +219,7 @@ public final class ServiceSubscriptions extends AbstractBehavior<ServiceSubscrip
         for (Subscriber subscriber : candidates(change)) {
             IdentityId identity = subscriber.session.identityId();
             boolean isNamed = change.touches(identity) || withOtherConfigs.contains(identity);
-            if (isNamed || subscriber.changed.size() + services.size() > MOST_CHANGED) {
+            if (isNamed || subscriber.changed.size() + services.size() > MAX_CHANGED) {
                 subscriber.everything = true;
                 subscriber.states = true;
             } else {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class DialCounts {
     public static final Duration INTERVAL = Duration.ofMinutes(1);
     /** Clients choose services freely, so failed dials could name very many. Those beyond this number are not counted. */
-    private static final int MOST = 100_000;
+    private static final int MAX_COUNT = 100_000;
 
     private static final String FAIL = "service.dial.fail";
     private static final String OTHER = "service.dial.error_other";
@@ -61,7 +61,7 @@ public final class DialCounts {
     private void count(CircuitEvent circuit, String type, String terminator) {
         String service = circuit.serviceId().substring(circuit.serviceId().indexOf('@') + 1);
         Outcome outcome = new Outcome(type, service, terminator);
-        if (counts.size() < MOST || counts.containsKey(outcome)) {
+        if (counts.size() < MAX_COUNT || counts.containsKey(outcome)) {
             counts.merge(outcome, 1L, Long::sum);
         }
     }

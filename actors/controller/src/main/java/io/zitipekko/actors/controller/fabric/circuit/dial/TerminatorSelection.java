@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 
 /** Chooses the terminator and the path of a circuit (protocol/03 section 8.3). */
 public final class TerminatorSelection {
-    private static final long LARGEST_PATH_COST = 1L << 20;
+    private static final long MAX_PATH_COST = 1L << 20;
 
     public sealed interface Outcome {}
 
@@ -187,7 +187,7 @@ public final class TerminatorSelection {
             CircuitContext state, TerminatorStrategy strategy, Terminator t, Path path) {
         long cost = t.cost()
                 + (strategy.hasDynamicCosts() ? state.dialCosts().of(t.id()) : 0)
-                + Math.min(path.cost(), LARGEST_PATH_COST);
+                + Math.min(path.cost(), MAX_PATH_COST);
         boolean drains = state.routers()
                 .get(t.routerId())
                 .filter(ConnectedRouter::drains)

@@ -31,7 +31,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 public record CircuitReports(
         PeerView others, CircuitRelay relay, ActorRef<CircuitStarter.Command> starter, ActorRef<Links.Command> links)
         implements ControlRequests.Subject {
-    private static final Duration LONGEST_LIFETIME = Duration.ofDays(36_500);
+    private static final Duration MAX_LIFETIME = Duration.ofDays(36_500);
 
     /** An unknown circuit that was idle for longer has lost its other end. */
     private static final Duration LEFT_AFTER = Duration.ofDays(1);
@@ -96,7 +96,7 @@ public record CircuitReports(
     /** Zero if the router does not tell it. Otherwise it is rounded up. */
     private static Duration lifetime(Message fault) {
         long millis = fault.headers().uint64(ControlHeader.CIRCUIT_LIFETIME).orElse(-1);
-        return millis < 0 || millis > LONGEST_LIFETIME.toMillis() ? Duration.ZERO : Duration.ofMillis(millis + 1);
+        return millis < 0 || millis > MAX_LIFETIME.toMillis() ? Duration.ZERO : Duration.ofMillis(millis + 1);
     }
 
     private void forwardFaults(ConnectedRouter router, Fault fault) {
