@@ -146,6 +146,8 @@
     <checked.phase>none</checked.phase>
     <distribution.phase>none</distribution.phase><distribution.cleanup.phase>none</distribution.cleanup.phase>
     <enforcer.phase>validate</enforcer.phase><flatten.phase>process-resources</flatten.phase><licenses.phase>package</licenses.phase>
+    <!-- The program, the SDK and the starter set this. Between them they have the libraries of all other modules. -->
+    <convergence.phase>none</convergence.phase>
     <!-- A module with fixtures for the tests of others sets this to 'package'. -->
     <fixtures.phase>none</fixtures.phase>
     <surefire.jvm.extra/>
@@ -484,13 +486,23 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.8.0</version>
         <executions>
           <execution>
-            <id>one-version-of-everything</id>
+            <id>java-and-maven</id>
+            <inherited>false</inherited>
             <phase>${enforcer.phase}</phase>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
                 <requireMavenVersion><version>[3.10.0,)</version><message>Maven ${maven.version} found, 3.10 or newer is needed: use ./mvnw</message></requireMavenVersion>
                 <requireJavaVersion><version>[25,)</version><message>Java ${java.version} found, 25 or newer is needed: install OpenJDK 25, or set JAVA_HOME</message></requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+          <execution>
+            <id>one-version-of-everything</id>
+            <phase>${convergence.phase}</phase>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
                 <dependencyConvergence/>
                 <bannedDependencies>
                   <excludes>

@@ -4,7 +4,7 @@
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-cli</artifactId>
   <name>ziti-pekko cli: the command line and the distribution</name>
-  <properties><module.name>io.zitipekko.cli</module.name><distribution.phase>package</distribution.phase><distribution.cleanup.phase>prepare-package</distribution.cleanup.phase><test.patience>60</test.patience></properties>
+  <properties><convergence.phase>${enforcer.phase}</convergence.phase><module.name>io.zitipekko.cli</module.name><distribution.phase>package</distribution.phase><distribution.cleanup.phase>prepare-package</distribution.cleanup.phase><test.patience>60</test.patience></properties>
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tunneler-service</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

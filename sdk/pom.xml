@@ -7,6 +7,7 @@
   <description>Dials and hosts services of a ziti-pekko or OpenZiti network with plain sockets or streams</description>
   <packaging>jar</packaging>
   <properties>
+    <convergence.phase>${enforcer.phase}</convergence.phase>
     <fixtures.phase>package</fixtures.phase>
     <module.name>io.zitipekko.sdk</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>

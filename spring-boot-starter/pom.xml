@@ -7,6 +7,7 @@
   <description>Hosts the web server of a Spring Boot application on a service of a ziti-pekko or OpenZiti network</description>
   <packaging>jar</packaging>
   <properties>
+    <convergence.phase>${enforcer.phase}</convergence.phase>
     <module.name>io.zitipekko.spring</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.source.skip>false</maven.source.skip>

@@ -26,7 +26,6 @@
     <it.excused>nightly|slow|full</it.excused>
     <!-- These modules have no main code, and nothing to publish. -->
     <flatten.phase>none</flatten.phase>
-    <enforcer.phase>none</enforcer.phase>
     <maven.install.skip>true</maven.install.skip>
   </properties>
   <dependencies>

@@ -6,7 +6,6 @@
   <name>ziti-pekko junit: a network in memory, for tests</name>
   <description>A JUnit extension that stands for a ziti-pekko network in an application's tests</description>
   <properties>
-    <enforcer.phase>none</enforcer.phase>
     <module.name>io.zitipekko.junit</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.source.skip>false</maven.source.skip>

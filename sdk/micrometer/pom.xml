@@ -6,7 +6,6 @@
   <name>ziti-pekko micrometer: an application's metrics</name>
   <description>Binds the metrics of ziti-pekko's SDK to Micrometer</description>
   <properties>
-    <enforcer.phase>none</enforcer.phase>
     <module.name>io.zitipekko.micrometer</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.source.skip>false</maven.source.skip>

@@ -6,7 +6,6 @@
   <name>ziti-pekko netty: channels over services</name>
   <description>Dials and hosts services of a ziti-pekko or OpenZiti network with Netty, Reactor Netty, gRPC, Lettuce or Vert.x</description>
   <properties>
-    <enforcer.phase>none</enforcer.phase>
     <module.name>io.zitipekko.netty</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.source.skip>false</maven.source.skip>

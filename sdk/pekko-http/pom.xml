@@ -6,7 +6,6 @@
   <name>ziti-pekko pekko-http: routes and clients over services</name>
   <description>Serves and calls services of a ziti-pekko or OpenZiti network with Pekko HTTP</description>
   <properties>
-    <enforcer.phase>none</enforcer.phase>
     <module.name>io.zitipekko.pekkohttp</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.source.skip>false</maven.source.skip>
