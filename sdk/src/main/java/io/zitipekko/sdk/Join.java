@@ -7,7 +7,6 @@ import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.PastedToken;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 
@@ -55,10 +54,7 @@ public final class Join {
     }
 
     private static String token(Path file) {
-        // The message of a missing file has its name, which would be the secret.
-        if (file.toString().contains("eyJ") && !Files.exists(file)) {
-            throw new ZitiException("the token file's name is a token: save the token in a file, and pass its path");
-        }
+        PastedToken.refuseAsPath(file);
         String token;
         try {
             token = PastedToken.clean(SavedText.readAscii(file, MAX_TOKEN_BYTES));

@@ -15,6 +15,7 @@ import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.system.SystemText;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.PastedToken;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
 import java.net.URI;
@@ -93,6 +94,7 @@ public record ZitiIdentityFile(
     }
 
     private static String text(Path file) throws IOException {
+        PastedToken.refuseAsPath(file);
         try {
             if (IdentityKeyStore.is(file)) {
                 throw new IllegalArgumentException("identity file " + file
@@ -113,6 +115,7 @@ public record ZitiIdentityFile(
      * @throws IllegalArgumentException when the key store has no identity; the message has the reason
      */
     public static ZitiIdentityFile read(Path keyStore, char[] password) throws IOException {
+        PastedToken.refuseAsPath(keyStore);
         try {
             return IdentityKeyStore.read(keyStore, password);
         } catch (IOException e) {

@@ -3,6 +3,8 @@ package io.zitipekko.sdk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.zitipekko.sdk.socket.ZitiSocketFactory;
+import io.zitipekko.sdk.socket.ZitiSockets;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.pem.Pem;
 import java.io.IOException;
@@ -15,6 +17,8 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -133,6 +137,23 @@ class ZitiIdentityFileTest {
                 .hasMessageContaining("both or none");
         assertThatThrownBy(() -> ZitiIdentityFile.parse("{\"ztAPI\":\"http://c\"}"))
                 .hasMessageContaining("https://");
+    }
+
+    @Test
+    void aSecretInPlaceOfAPathStaysOutOfTheError() {
+        for (String secret : List.of("eyJhbGciOiJFUzI1NiJ9.e30.c2VjcmV0", "{\"key\":\"BEGIN PRIVATE KEY c2VjcmV0\"}")) {
+            Path file = Path.of(secret);
+            for (ThrowingCallable call : List.<ThrowingCallable>of(
+                    () -> ZitiIdentityFile.read(file),
+                    () -> ZitiIdentityFile.read(file, new char[0]),
+                    () -> ZitiSockets.connect(file),
+                    () -> new ZitiSocketFactory(secret))) {
+                assertThatThrownBy(call)
+                        .hasMessageContaining("pass its path")
+                        .hasMessageNotContaining("c2VjcmV0")
+                        .hasNoCause();
+            }
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.zitipekko.sdk.socket;
 
 import io.zitipekko.sdk.ApplicationLogins;
+import io.zitipekko.transport.text.PastedToken;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -42,8 +43,9 @@ public final class ZitiSocketFactory extends SocketFactory {
     }
 
     private static SocketFactory socketsOf(String identityFile) {
-        SharedLogin shared =
-                LOGINS.computeIfAbsent(Path.of(identityFile).toAbsolutePath().normalize(), SharedLogin::new);
+        Path file = Path.of(identityFile);
+        PastedToken.refuseAsPath(file);
+        SharedLogin shared = LOGINS.computeIfAbsent(file.toAbsolutePath().normalize(), SharedLogin::new);
         return new DialingFactory(() -> new ZitiSocket(shared::dialed));
     }
 
