@@ -5,6 +5,7 @@ import io.zitipekko.command.local.ServiceLogins;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.thread.Timers;
+import io.zitipekko.tunneler.protocol.Response;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,8 +53,8 @@ public record LoginPrompt(Path folder) {
             return;
         }
         ServiceLogins logins = new ServiceLogins();
-        for (ServiceLogins.Login login :
-                logins.all().stream().filter(ServiceLogins.Login::due).toList()) {
+        for (Response.Logins.Login login :
+                logins.all().stream().filter(Response.Logins.Login::due).toList()) {
             boolean wanted = Desktop.offersLogin(
                     text(login.network(), login.expiresAt(), Instant.now(), ZoneId.systemDefault()));
             Files.setLastModifiedTime(
@@ -65,7 +66,7 @@ public record LoginPrompt(Path folder) {
     }
 
     /** The user has clicked, and reads no log. */
-    private static void renew(ServiceLogins logins, ServiceLogins.Login login) throws IOException {
+    private static void renew(ServiceLogins logins, Response.Logins.Login login) throws IOException {
         try {
             logins.renew(login, new CredentialOptions());
         } catch (RuntimeException e) {

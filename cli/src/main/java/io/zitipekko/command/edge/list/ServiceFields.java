@@ -21,7 +21,10 @@ final class ServiceFields {
     private static final int SHOWN = 3;
     private static final String PERSON = "#person:";
 
-    static final Field ADDRESS = ofConfigs("ADDRESS", ServiceFields::addresses, OwnServices::logins);
+    static final Field ADDRESS = ofConfigs(
+            "ADDRESS",
+            ServiceFields::addresses,
+            (row, ssh) -> OwnServices.logins(row.path("name").asText(), ssh));
     static final Field TARGET = ofConfigs(
             "TARGET",
             ServiceFields::targets,
