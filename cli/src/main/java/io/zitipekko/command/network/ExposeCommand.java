@@ -149,8 +149,9 @@ public final class ExposeCommand extends ServiceCommand {
             paramLabel = "WHEN",
             preprocessor = WithoutValue.class,
             description = "Require both ends of each connection to prove their identity, so that no router can read or"
-                    + " forge it: true, false, or auto (default), which requires it only from those that can."
-                    + " Without a value: true. OpenZiti's SDKs and tunnelers cannot use the service then.")
+                    + " forge it: true, false, or auto (default), which requires it from those that can, and keeps"
+                    + " the others to trusted routers. Without a value: true, so that OpenZiti's SDKs and tunnelers"
+                    + " cannot use the service.")
     @Nullable
     String verified;
 

@@ -13,7 +13,7 @@ public final class LimitOptions {
             names = "--allow-target",
             paramLabel = "HOST[:PORTS]",
             description = "Host only servers at this address, network, name or wildcard, as in 10.0.0.0/8:80-89. May"
-                    + " be repeated (default: any).")
+                    + " be repeated (default: any, but none on a person's device).")
     List<String> targets = List.of();
 
     @Option(

@@ -81,7 +81,7 @@ final class LoginGaps {
                                                 && !ScimTokens.provisions(view, provider.id())
                                                 && provider.loginPeriodSeconds() > SHORT_PERIOD.toSeconds())
                                         .map(SsoProvider::name),
-                                "of %s keep their access until their next login is due: use 'sso scim NAME', or 'sso update NAME --login-period 1d'"),
+                                "of %s keep their access until their next login is due: use 'sso scim NAME --new-token', or 'sso update NAME --login-period 1d'"),
                         gap(
                                 Kind.EXPIRED,
                                 view.all(AuthPolicies.TYPE).stream()
