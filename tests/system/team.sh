@@ -76,6 +76,46 @@ say "the README's first commands work through port 443"
 # The handbook begins with the same commands, under systemd. That is missing here, and systemd.sh has it.
 mapfile -t handbook < <(sed -nE 's/^(server|db1|laptop)\$ +/\1 /p' "$package/docs/guides/handbook.md")
 diff <(printf '%s\n' "${commands[@]}") <(printf '%s\n' "${handbook[@]:0:6}" | sed 's/ --service$//')
+# Reads back what a command has changed, or checks what it has printed.
+shows() { on server "ziti-pekko $1" >state && grep -qE "$2" state; } # COMMAND PATTERN
+lacks() { on server "ziti-pekko $1" >state && ! grep -qE "$2" state; } # COMMAND PATTERN
+has_effect() { # COMMAND
+  case ${1#ziti-pekko } in
+    psql*) grep -qE '^ +1$' out ;;
+    'list people') grep -q 'alice@example.com .* engineering ' out ;;
+    'list groups') grep -qE '^engineering +1 +1' out ;;
+    'sso prepare '*) shows 'list people' 'dave@example.com .* finance' ;;
+    'update person '*) shows 'list people' 'dave@example.com .* finance.*oncall' ;;
+    'invite laptop '*) shows 'list people' ' erin .* contractors' ;;
+    *' --dry-run') grep -q 'dave@example.com may dial db' out && lacks 'list services' finance ;;
+    'expose db --add '*) shows 'list services' ' db .* group:engineering, group:finance' ;;
+    'list services') grep -q ' db.ziti:5432 ' out ;;
+    'expose wiki '*) shows 'list services' ' wiki .* 127.0.0.1:8080 ' ;;
+    'unexpose wiki') lacks 'list services' wiki ;;
+    # Without systemd, db1 cannot allow SSH.
+    *' --ssh '*) shows 'list services' 'sshd, as deploy' && on server 'ziti-pekko unexpose db1' ;;
+    'grant erin db --for '*) shows 'list grants' 'person:erin +db +active' && first_end=$(awk '/person:erin/ { print $5 }' state) ;;
+    'grant erin db --extend 1h') shows 'list grants' "person:erin +db +active +$(date -u -d "$first_end + 1 hour" +%FT%TZ)" ;;
+    'list grants') grep -q 'person:erin .* incident 412' out ;;
+    'grant erin db --end') lacks 'list grants' 'person:erin +db +active' ;;
+    'expose reports '*) on laptop 'ziti-pekko list services' >state && grep -q 'reports .* on request, for up to 4h' state ;;
+    'request reports '*) shows requests ' reports +2h +pending' ;;
+    requests) grep -q ' pending .* quarterly figures' out ;;
+    'approve '*) shows 'list grants' ' reports +active' ;;
+    *' --kind connection '*) grep -q 'alice@example.com .* db ' out ;;
+    'history --person alice') grep -q 'request .* quarterly figures' out ;;
+    'history --kind change --csv') grep -q '^TIME,KIND,' out && grep -q ",change,.*created service 'reports'" out ;;
+    'revoke person:'*) shows 'list people' 'dave@example.com .* revoked' ;;
+    'history --person dave '*) grep -q " change .*'dave@example.com'" out ;;
+    'revoke --undo '*) lacks 'list people' 'dave@example.com .* revoked' ;;
+    'controller backup '*) on server 'test -s backup.zip' ;;
+    'controller restore '*) on server 'test -d /var/lib/ziti-pekko-server/pki' ;;
+    'explain '*) grep -q "can dial 'db'" out ;;
+    # The loop below waits for the effect of these: a restored network that carries a query.
+    'server --'*service | mv* | up | status) ;;
+    *) echo "add its effect to this function"; false ;;
+  esac
+}
 for line in "${handbook[@]:6}"; do
   command=${line#* }
   case $command in
@@ -98,12 +138,7 @@ for line in "${handbook[@]:6}"; do
       await "the requested service" on laptop "${query/db.ziti/reports.ziti -p 5433}" ;;
     *) enter "${line%% *}" "$command" ;;
   esac
-  case $command in
-    # Without systemd, db1 cannot allow SSH.
-    *' --ssh '*) on server 'ziti-pekko unexpose db1' ;;
-    *' --kind connection '*) grep -q 'alice@example.com .* db ' out ;;
-    'ziti-pekko revoke person:'*) expect server 'ziti-pekko list people' 'dave@example.com .* revoked' ;;
-  esac
+  has_effect "$command" || fail "the handbook's '$command' has not had its effect"
 done
 say "the handbook's commands work"
 
