@@ -661,7 +661,7 @@
       <properties><corretto.crypto.platform>osx-x86_64</corretto.crypto.platform></properties>
     </profile>
     <profile>
-      <!-- Fuzzes every decoder, one JVM for each, and runs no other test: mvn -Pfuzz verify [-Dfuzz.duration=10m]. CONTRIBUTING.md, section Fuzzing. -->
+      <!-- Fuzzes every decoder, one JVM for each, and runs no other test: mvn -Pfuzz verify [-Dfuzz.duration=10m]. design/testing.md, section Fuzzing. -->
       <id>fuzz</id>
       <properties><skipTests>true</skipTests></properties>
     </profile>

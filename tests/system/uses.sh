@@ -25,6 +25,7 @@ run() { # NUMBER [LINES]
   [ "$(block "$1" | wc -l)" -lt 10 ] || fail "use $1 has more than ten lines"
   : >"$work/said"
   while IFS= read -r line; do
+    [ "$line" != 'kill -9 PID' ] || line=$(printed 'kill the leader')
     printf '$ %s\n' "$line"
     if [[ $line != *'# keeps running' ]]; then rest+=$line$'\n'; continue; fi
     eval "$rest" >>"$work/said" </dev/null
@@ -35,14 +36,18 @@ run() { # NUMBER [LINES]
   cat "$work/said"
 }
 processes=0
+# The command that the quickstart prints behind these words.
+printed() { await "the quickstart says how to $1" grep -q "$1: " "$work/process1.log" >&2; sed -n "s/.*$1: *//p" "$work/process1.log"; } # WORDS
 last_line_shows() { eval "$(block "$1" | tail -n 1)" | grep -E "$2"; } # NUMBER PATTERN
 
 say "clustered controllers"
-run 1 1
+run 1
 grep -q 'SHA-256 equal' "$work/process1.log" || fail "the quickstart has sent no data"
-grep -qE '^ +ctrl1 .*leader' "$work/process1.log" || fail "the killed controller was not the leader"
 [ "$(<"$work/said")" = $'before\nafter' ] || fail "the connection did not go on"
-await "another controller leads" last_line_shows 1 '^ctrl[23] .* (leader|true +true) '
+killed=$(awk '$1 ~ /^ctrl[1-3]$/ && / leader/ { print $1 }' "$work/process1.log")
+[ -n "$killed" ] || fail "the quickstart has named no leader"
+another_leads() { eval "$(printed 'show the leader')" | grep -v "^$killed " | grep -E '^ctrl[1-3] .* (leader|true +true) '; }
+await "another controller leads" another_leads
 exec 3>&-
 # shellcheck disable=SC2046 # One word for each process.
 end_processes $(descendants $$)
