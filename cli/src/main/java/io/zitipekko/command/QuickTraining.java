@@ -63,7 +63,7 @@ public final class QuickTraining extends Thread {
         try {
             answer("{\"data\":{}}");
             serve();
-            answer("{\"data\":{\"port\":" + server.getLocalPort() + ",\"passwordFile\":null}}");
+            answer("{\"data\":{\"port\":" + server.getLocalPort() + "}}");
             serve();
             answer("0\nok\n");
         } catch (IOException e) {

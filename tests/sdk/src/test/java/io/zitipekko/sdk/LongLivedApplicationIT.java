@@ -323,13 +323,11 @@ class LongLivedApplicationIT {
             second.routers.putAll(controller.routers);
             second.services.putAll(controller.services);
             controller.others.add(second.uri());
-            get(host(connect(), "echo", BindOptions.DEFAULTS, this::echo));
+            // A context asks for the controllers again and again, so only the first request is sure to be the dialer's.
             ZitiContext dialer = connect();
+            await().until(() -> controller.requests.contains("GET /controllers"));
+            get(host(connect(), "echo", BindOptions.DEFAULTS, this::echo));
             get(dialer.services());
-            await().until(() -> controller.requests.stream()
-                            .filter("GET /controllers"::equals)
-                            .count()
-                    == 2);
             second.tokens.addAll(controller.tokens);
             controller.requests.clear();
             controller.hangs = true;

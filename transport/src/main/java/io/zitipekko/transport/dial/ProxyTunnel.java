@@ -1,9 +1,9 @@
 package io.zitipekko.transport.dial;
-import io.zitipekko.transport.text.Cause;
 
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.http.BadMessageException;
 import io.zitipekko.transport.http.HttpHead;
+import io.zitipekko.transport.text.Cause;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.apache.pekko.Done;

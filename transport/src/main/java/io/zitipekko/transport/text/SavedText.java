@@ -51,10 +51,7 @@ public final class SavedText {
         // A file may have the replacement character itself, for example in a name that we have exported.
         boolean hasOwn = ByteString.of(bytes).indexOf(ByteString.encodeUtf8(REPLACEMENT)) >= 0;
         int wrong = hasOwn ? -1 : text.indexOf(REPLACEMENT);
-        if (wrong < 0) {
-            // UTF-16 without a mark has a zero byte in each ASCII character.
-            wrong = text.indexOf(0);
-        }
+
         if (wrong >= 0) {
             long line = text.substring(0, wrong + 1).lines().count();
             throw new IOException("line " + line + " is not UTF-8 text: save the file as UTF-8");
@@ -63,6 +60,9 @@ public final class SavedText {
     }
 
     private static String text(byte[] bytes) throws IOException {
+        if (bytes.length >= 2 && (bytes[0] == 0) != (bytes[1] == 0)) {
+            throw new IOException("it is UTF-16 without a byte order mark: save the file as UTF-8");
+        }
         return ResponseBody.create(bytes, null).string();
     }
 }

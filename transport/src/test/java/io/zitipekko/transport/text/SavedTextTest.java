@@ -34,7 +34,7 @@ class SavedTextTest {
     @Test
     void refusesUtf16WithoutAMark() {
         assertThatThrownBy(() -> SavedText.decode("v: 3".getBytes(StandardCharsets.UTF_16LE)))
-                .hasMessage("line 1 is not UTF-8 text: save the file as UTF-8");
+                .hasMessage("it is UTF-16 without a byte order mark: save the file as UTF-8");
     }
 
     @Test

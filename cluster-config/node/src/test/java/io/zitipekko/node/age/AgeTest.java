@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -145,12 +146,14 @@ class AgeTest {
 
     @Test
     void keyFilesWorkAsPeopleSaveThem() throws IOException {
-        for (String form : List.of("%s", "\uFEFF# é\r\n\r\n  %s \r\n\r\n", "\"%s\"\u00a0# backups\r", "\n%1$s\n%1$s")) {
-            for (var charset : List.of(UTF_8, UTF_16LE)) {
-                Path recipients = Files.write(
-                        folder.resolve("to"), form.formatted(recipient).getBytes(charset));
-                Path key = Files.write(
-                        folder.resolve("key"), form.formatted(secret).getBytes(charset));
+        for (String form : List.of("%s", "# é\r\n\r\n  %s \r\n\r\n", "\"%s\"\u00a0# backups\r", "\n%1$s\n%1$s")) {
+            // The last two write a byte order mark, as Notepad does.
+            for (Function<String, byte[]> save : List.<Function<String, byte[]>>of(
+                    text -> text.getBytes(UTF_8),
+                    text -> ("\uFEFF" + text).getBytes(UTF_8),
+                    text -> ("\uFEFF" + text).getBytes(UTF_16LE))) {
+                Path recipients = Files.write(folder.resolve("to"), save.apply(form.formatted(recipient)));
+                Path key = Files.write(folder.resolve("key"), save.apply(form.formatted(secret)));
 
                 assertThat(decrypted(encrypted(content(9), recipients.toString()), key))
                         .isEqualTo(content(9));
