@@ -7,8 +7,9 @@
   <!-- A single JVM would get all classes at once, and overlap them. -->
   <properties><test.jvms>3</test.jvms><skipITs>${full.skipped}</skipITs></properties>
   <dependencies>
-    <!-- So that Maven runs that module first. Beside its many threads, a new process would get a tenth of a core. -->
+    <!-- So that Maven runs these modules first. Beside their many threads, a new process would get a tenth of a core. -->
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tests-network</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
+    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tests-stacks</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tests-support</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-model</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-fleet</artifactId><type>test-jar</type><scope>test</scope></dependency>

@@ -19,7 +19,7 @@ round() { # MAVEN-OPTION...
   tests=$(sed -n 's/^FAILED: //p' "$work/round.out" | sort -u)
   grep '^Tests: [1-9]' "$work/round.out" && [ $status = 0 ] || tests=${tests:-the build}
   if [ -z "$tests" ]; then
-    is_readable "$work/round.out" 800 || tests="the output"
+    is_readable "$work/round.out" 850 || tests="the output"
   fi
   [ -n "$tests" ] || return 0
   failed=yes

@@ -31,7 +31,7 @@ class RacesScriptTest {
                 case $2 in
                   *=1) echo 'its lines' >target/test-logs/SomeIT.log
                        printf 'FAILED: SomeIT.races\\n  Its log: %s/target/test-logs/SomeIT.log\\n' "$PWD" ;;
-                  *=4) seq 800 ;;
+                  *=4) seq 850 ;;
                   *=5) echo '12:00:00.000 ERROR some.Logger - it has failed' ;;
                   *=6) exit 1 ;;
                 esac
