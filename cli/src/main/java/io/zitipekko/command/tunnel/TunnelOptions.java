@@ -33,7 +33,6 @@ import picocli.CommandLine.Spec;
 /** The options of every command that runs a tunneler. Its hidden options are OpenZiti's flags that have no effect here. */
 final class TunnelOptions {
     private static final Logger LOG = LoggerFactory.getLogger(TunnelOptions.class);
-    static final String LOOPBACK = KeptForwards.LOOPBACK;
 
     @Option(
             names = {"-i", "--identity"},
@@ -104,7 +103,7 @@ final class TunnelOptions {
         String dialer = "this identity";
         EngineSettings all = settings.applyTo(EngineSettings.BARE, dialer);
         return all.withHosting(all.hosting().orElseThrow().withSsh(home.flatMap(UpSsh::server)))
-                .withPorts(new PortSettings(forwarded, LOOPBACK, settings.udpIdle(), dialer, portUsers));
+                .withPorts(new PortSettings(forwarded, KeptForwards.LOOPBACK, settings.udpIdle(), dialer, portUsers));
     }
 
     /** Starts the engine, and returns when the identities of {@code -i} are logged in. */

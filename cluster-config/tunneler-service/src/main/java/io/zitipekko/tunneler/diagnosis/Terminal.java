@@ -1,6 +1,5 @@
 package io.zitipekko.tunneler.diagnosis;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -12,10 +11,6 @@ public final class Terminal {
     /** Names, reports of devices and reasons of hosts are other people's text, which must not control the terminal. */
     public static String text(String text) {
         return text.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?");
-    }
-
-    public static String text(JsonNode text) {
-        return text(text.asText());
     }
 
     public static String millis(Duration time) {
