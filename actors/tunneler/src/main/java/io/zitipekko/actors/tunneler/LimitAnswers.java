@@ -152,15 +152,17 @@ record LimitAnswers(ActorSystem<?> system, EngineState state, AllowedTargets tar
                 .to(system, targets.dialer(server.port()), server, LocalEnd.ANY, CERTIFICATE_TIMEOUT);
     }
 
-    private CompletionStage<Optional<String>> ofServer(String key, String service, boolean mayConnect) {
+    /** @param forDial whether the question follows a trial connection. Only then may the host connect to the server */
+    private CompletionStage<Optional<String>> ofServer(String key, String service, boolean forDial) {
         LastDials dials = state.counts.incoming();
-        return dials.checkCertificates(
-                        system, hosted -> mayConnect && hosted.id().equals(service))
+        return dials.checkCertificates(system, hosted -> forDial && hosted.id().equals(service))
                 .acceptEither(Timers.of(system).pause(CERTIFICATE_TIMEOUT), _ -> {})
                 .thenApply(_ -> state.identities().stream()
                         .filter(identity -> identity.key().equals(key))
                         .findAny()
-                        .flatMap(identity -> state.terminators.serverProblem(identity.overlay(), service, dials)));
+                        .flatMap(identity -> forDial
+                                ? state.terminators.dialedServerProblem(identity.overlay(), service, dials)
+                                : state.terminators.serverProblem(identity.overlay(), service, dials)));
     }
 
     /** The identity's problem, if the cause is a limit that the machine's owner has set. */

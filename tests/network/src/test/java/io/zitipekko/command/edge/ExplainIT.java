@@ -727,6 +727,9 @@ final class ExplainIT {
             assertThat(say("explain", ALICE, "pair").text()).containsPattern("ok +target");
 
             assertThat(say("status", "--limit", "50").text()).containsPattern("pair fails at 1 of 2 hosts.*refused");
+            assertThat(say("explain", ALICE, "pair").text())
+                    .as("the host now knows that its standby is down, which no dial gets")
+                    .containsPattern("ok +target");
         } finally {
             run("edge", "delete", "sp", "pair-b", "pair-d");
             run("edge", "delete", "serp", "pair");

@@ -6,6 +6,7 @@ import io.zitipekko.actors.tunneler.host.WantedTerminators.Unhosted;
 import io.zitipekko.actors.tunneler.host.WantedTerminators.Wanted;
 import io.zitipekko.actors.tunneler.overlay.Binding;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
+import io.zitipekko.actors.tunneler.overlay.Precedence;
 import io.zitipekko.actors.tunneler.overlay.Rank;
 import io.zitipekko.actors.tunneler.overlay.Terminator;
 import io.zitipekko.actors.tunneler.status.LastDials;
@@ -100,9 +101,30 @@ public final class HostedTerminators {
 
     /** What the last dials or the health checks say against one of this identity's servers for the service with this id. */
     public Optional<String> serverProblem(Overlay identity, String service, LastDials dials) {
+        return firstProblem(of(identity, service), dials);
+    }
+
+    /** Like {@link #serverProblem}, but ignores a standby: no dial gets there while another server has a better precedence. */
+    public Optional<String> dialedServerProblem(Overlay identity, String service, LastDials dials) {
+        return Stream.of(Precedence.REQUIRED, Precedence.DEFAULT, Precedence.FAILED)
+                .filter(precedence ->
+                        of(identity, service, precedence).findAny().isPresent())
+                .findFirst()
+                .flatMap(best -> firstProblem(of(identity, service, best), dials));
+    }
+
+    private Stream<Map.Entry<Place, Hosted>> of(Overlay identity, String service) {
         return all.entrySet().stream()
                 .filter(each -> each.getKey().identity().equals(identity)
-                        && each.getKey().service().equals(service))
+                        && each.getKey().service().equals(service));
+    }
+
+    private Stream<Map.Entry<Place, Hosted>> of(Overlay identity, String service, Precedence precedence) {
+        return of(identity, service).filter(each -> each.getValue().rank().precedence() == precedence);
+    }
+
+    private Optional<String> firstProblem(Stream<Map.Entry<Place, Hosted>> terminators, LastDials dials) {
+        return terminators
                 .flatMap(each -> each
                         .getValue()
                         .failedCheck()
@@ -115,11 +137,7 @@ public final class HostedTerminators {
 
     /** The configs of this identity's terminators for the service with this id. */
     public List<HostTerminator> configs(Overlay identity, String service) {
-        return all.entrySet().stream()
-                .filter(each -> each.getKey().identity().equals(identity)
-                        && each.getKey().service().equals(service))
-                .flatMap(each -> each.getValue().server())
-                .toList();
+        return of(identity, service).flatMap(each -> each.getValue().server()).toList();
     }
 
     /** The configs of all terminators. A front end that intercepts must leave their servers alone. */
