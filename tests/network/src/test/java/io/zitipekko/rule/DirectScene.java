@@ -68,10 +68,12 @@ final class DirectScene implements AutoCloseable {
     void assertResumes() {
         Awaitility.await()
                 .atMost(MiniOverlay.PATIENCE)
-                .until(() -> TunnelerView.of(client).waiting().counts().resumed().values().stream()
-                                .mapToLong(Long::longValue)
-                                .sum()
-                        >= 2);
+                .until(
+                        () -> TunnelerView.of(client).waiting().counts(),
+                        counts -> counts.resumed().values().stream()
+                                        .mapToLong(Long::longValue)
+                                        .sum()
+                                >= 2);
         renewed.assertEchoes("through the other router");
     }
 

@@ -103,6 +103,8 @@ public final class ControlHeader {
     public static final int OVERLOADED = 50_014;
     /** 50107: string, one mistake on each line. */
     public static final int CONFIG_MISTAKES = 50_015;
+    /** 20217 without a request: bool, whether the host may still use another router. Its connections may resume there. */
+    public static final int HOST_HAS_ANOTHER_ROUTER = 50_016;
     /** 50180: string. */
     public static final int TERMINATOR_BINDING = 50_180;
     /** 50181: bytes, a bitmap of the buckets whose terminators are all listed. */

@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -499,6 +500,15 @@ public final class EdgeConnection implements ChannelHandler, HostChannel, LogSub
     /** Closes the connections whose grant matches {@code lost}. */
     @Override
     public void revoke(Predicate<Grant> lost, String text) {
+        end(lost, SdkEnd::revoke, text);
+    }
+
+    @Override
+    public void dismiss(Predicate<Grant> lost, String text) {
+        end(lost, SdkEnd::dismiss, text);
+    }
+
+    private void end(Predicate<Grant> lost, BiConsumer<SdkEnd, String> how, String text) {
         List<Entry> ended = new ArrayList<>();
         connections.values().forEach(entry -> {
             if (lost.test(entry.grant)) {
@@ -506,7 +516,7 @@ public final class EdgeConnection implements ChannelHandler, HostChannel, LogSub
             }
         });
         for (Entry entry : ended) {
-            entry.end.revoke(text);
+            how.accept(entry.end, text);
             LogLine.debug(LOG).about(this).service(entry.grant.service()).log("connection revoked: {}", text);
         }
     }

@@ -7,18 +7,26 @@ import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.control.ControlContentType;
+import io.zitipekko.transport.control.ControlHeader;
+import io.zitipekko.transport.control.proto.edge.CreateTerminatorResult;
+import io.zitipekko.transport.control.proto.edge.CreateTerminatorV2Response;
 import io.zitipekko.transport.edge.EdgeContentType;
+import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.xgress.Acknowledgement;
 import io.zitipekko.transport.xgress.CircuitId;
+import io.zitipekko.transport.xgress.PathNotice;
 import io.zitipekko.transport.xgress.Payload;
 import io.zitipekko.transport.xgress.PayloadFlags;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Circuits that end in the SDKs themselves: the routers pass their messages on and know when they are over. */
@@ -319,6 +327,31 @@ final class SdkRelayTest extends EdgeTestBase {
         open.client().send(acknowledgement(0));
         await().atMost(TestSdk.SOON).until(() -> !isOpenAt(world.hostRouter));
         assertThat(open.client().next(2).contentType()).isEqualTo(EdgeContentType.STATE_CLOSED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, LEFT", "false, ACCESS_LOST"})
+    void aHostThatLosesThisRouterMayResumeOnlyIfItHasAnother(boolean hasAnother, PathNotice told) {
+        world.controllers.toHosts = Map.of(EdgeHeader.RESUME_TARGET, "host");
+        Open open = relayed();
+        CreateTerminatorV2Response lost = CreateTerminatorV2Response.newBuilder()
+                .setTerminatorId(world.controllers.terminators().iterator().next())
+                .setResult(CreateTerminatorResult.FAILED_OTHER)
+                .setErrorCode(EdgeErrorCode.ACCESS_DENIED.code())
+                .build();
+        Headers headers = Headers.builder()
+                .bool(ControlHeader.HOST_HAS_ANOTHER_ROUTER, hasAnother)
+                .build();
+
+        world.hostRouter
+                .edge
+                .sessionEvents()
+                .onTerminatorCreated(
+                        Message.of(ControlContentType.CREATE_TERMINATOR_V2_RESPONSE, headers, lost.toByteArray()));
+
+        assertThat(PathNotice.in(Acknowledgement.from(open.client().next(1)).flags()))
+                .isEqualTo(told);
+        await().atMost(TestSdk.SOON).until(() -> world.hostRouter.edge.terminatorCount() == 0);
     }
 
     @Test

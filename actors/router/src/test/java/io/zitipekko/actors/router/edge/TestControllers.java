@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router.edge;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.router.ControllerClient;
 import io.zitipekko.actors.router.ControllerId;
@@ -62,6 +63,8 @@ class TestControllers implements ControllerClient {
 
     volatile Function<CreateCircuitV2Request, EdgeError> refuse = _ -> null;
     volatile Function<CreateTerminatorV2Request, CreateTerminatorV2Response> onCreate = null;
+    /** Peer data that this controller adds for the host of each dial. */
+    volatile Map<Integer, String> toHosts = Map.of();
     /** A terminator that this controller was told of; empty: the newest that SDKs host. */
     volatile String transport = "";
     /** The binding of that terminator. */
@@ -184,6 +187,7 @@ class TestControllers implements ControllerClient {
                 .setAddress(circuit + "-egress")
                 .setDestination(sdk ? ids.get(ids.size() - 1) : transport);
         request.peerData().values().forEach((id, value) -> egress.putPeerData(id, value));
+        toHosts.forEach((id, value) -> egress.putPeerData(id, ByteString.copyFromUtf8(value)));
         TestRouter first = routers.get(0);
         TestRouter last = routers.get(routers.size() - 1);
         if (withinOneRouter) {

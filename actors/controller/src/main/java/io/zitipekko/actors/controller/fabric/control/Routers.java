@@ -10,8 +10,10 @@ import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.policy.LostAccess;
@@ -20,7 +22,10 @@ import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Terminators;
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.Lane;
+import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlContentType;
+import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.proto.Listener;
 import io.zitipekko.transport.control.proto.PeerState;
 import io.zitipekko.transport.control.proto.PeerStateChange;
@@ -39,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -125,7 +131,8 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
                 })
                 .onMessage(ToRouter.class, to -> toActor(to.router(), to.message()))
                 .onMessage(HostsLost.class, lost -> {
-                    lost.terminators().forEach(this::tellLost);
+                    lost.terminators()
+                            .forEach(each -> tellLost(each, state.model().view()));
                     return this;
                 })
                 .onMessage(TerminatorRefused.class, refused -> terminatorRefused(refused.id()))
@@ -305,11 +312,11 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
         }
         LostAccess lost = LostAccess.of(commit);
         if (!lost.isEmpty()) {
-            state.terminators().soft().recheck(commit.after(), lost).forEach(this::tellLost);
+            state.terminators().soft().recheck(commit.after(), lost).forEach(each -> tellLost(each, commit.after()));
             logBarred(commit, lost);
         }
         if (commit.changeSet().changes().stream().anyMatch(change -> Vouching.mayMisplace(change, commit.before()))) {
-            state.terminators().soft().removeMisplaced(commit.after()).forEach(this::tellLost);
+            state.terminators().soft().removeMisplaced(commit.after()).forEach(each -> tellLost(each, commit.after()));
         }
         return this;
     }
@@ -361,21 +368,30 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
      * Tells the router to close its host, because it does not know the policies for routers. The message looks like an
      * answer to a request of this terminator.
      */
-    private void tellLost(Terminator terminator) {
-        if (terminator.binding().equals("edge")) {
-            state.routers()
-                    .get(terminator.routerId())
-                    .ifPresent(router -> router.send(
-                            Lane.DEFAULT,
-                            ControlContentType.CREATE_TERMINATOR_V2_RESPONSE,
-                            CreateTerminatorV2Response.newBuilder()
-                                    .setTerminatorId(terminator.id().value())
-                                    .setResult(CreateTerminatorResult.FAILED_OTHER)
-                                    .setMsg("bind access lost")
-                                    .setErrorCode(EdgeErrorCode.ACCESS_DENIED.code())
-                                    .setRetryHint(RetryHint.START_OVER.code())
-                                    .build()));
+    private void tellLost(Terminator terminator, ModelView view) {
+        if (!terminator.binding().equals("edge")) {
+            return;
         }
+        Message news = Message.of(
+                ControlContentType.CREATE_TERMINATOR_V2_RESPONSE,
+                Headers.builder()
+                        .bool(ControlHeader.HOST_HAS_ANOTHER_ROUTER, hasOnlyOtherRouters(terminator, view))
+                        .build(),
+                CreateTerminatorV2Response.newBuilder()
+                        .setTerminatorId(terminator.id().value())
+                        .setResult(CreateTerminatorResult.FAILED_OTHER)
+                        .setMsg("bind access lost")
+                        .setErrorCode(EdgeErrorCode.ACCESS_DENIED.code())
+                        .setRetryHint(RetryHint.START_OVER.code())
+                        .build()
+                        .toByteArray());
+        state.routers().get(terminator.routerId()).ifPresent(router -> router.send(Lane.DEFAULT, news));
+    }
+
+    private static boolean hasOnlyOtherRouters(Terminator terminator, ModelView view) {
+        IdentityId host = terminator.hostId();
+        Set<RouterId> allowed = host == null ? Set.of() : view.policies().routers(host, terminator.serviceId());
+        return !allowed.isEmpty() && !allowed.contains(terminator.routerId());
     }
 
     private void routerChanged(RouterId id, Model.Commit commit) {

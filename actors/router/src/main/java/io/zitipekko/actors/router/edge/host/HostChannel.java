@@ -38,4 +38,7 @@ public interface HostChannel {
 
     /** Closes the connections whose grant matches {@code lost}, and sends the SDK this text. */
     void revoke(Predicate<Grant> lost, String text);
+
+    /** Like {@link #revoke}, but these connections may resume at another router. */
+    void dismiss(Predicate<Grant> lost, String text);
 }

@@ -13,6 +13,7 @@ import io.zitipekko.actors.router.edge.session.ServiceAccess;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.control.ControlContentType;
+import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.TerminatorDigest;
 import io.zitipekko.transport.control.proto.edge.CreateTerminatorResult;
 import io.zitipekko.transport.control.proto.edge.CreateTerminatorV2Response;
@@ -287,7 +288,9 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
                 TerminatorCreations.Answer.read("", null, answered.answer()).response();
         if (response != null) {
             Hosting hosting = hostings.get(response.getTerminatorId());
-            if (hosting != null && hosting.asked) {
+            if (hosting != null && hasAnotherRouter(answered.answer())) {
+                endForRouter(hosting.terminator);
+            } else if (hosting != null && hosting.asked) {
                 judge(hosting, response);
             } else if (hosting != null && EdgeErrorCode.of(response.getErrorCode()) == EdgeErrorCode.ACCESS_DENIED) {
                 // The controller has removed it, because the identity may no longer host here.
@@ -295,6 +298,10 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
             }
         }
         return this;
+    }
+
+    private static boolean hasAnotherRouter(Message refusal) {
+        return refusal.headers().bool(ControlHeader.HOST_HAS_ANOTHER_ROUTER);
     }
 
     private Behavior<Command> onCreated(Created created) {
@@ -575,6 +582,14 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
             end(t, ACCESS_LOST, "bind access lost");
             revokeServed(t, "bind access lost");
         }
+    }
+
+    /** The host has lost only this router, so its connections may resume at another. Each resume is checked like a dial. */
+    private void endForRouter(HostedTerminator t) {
+        boolean legacy = t.owner().kind() == EdgeSession.Kind.LEGACY;
+        String text = legacy ? "session ended" : "bind access lost";
+        end(t, legacy ? SESSION_REMOVED : ACCESS_LOST, text);
+        t.connection().dismiss(grant -> grant == t.grant(), text);
     }
 
     private void endForSession(HostedTerminator t) {
