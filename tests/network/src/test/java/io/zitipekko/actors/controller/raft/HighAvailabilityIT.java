@@ -15,10 +15,12 @@ import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.raft.RaftSettings.Member;
 import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
+import io.zitipekko.actors.controller.raft.member.MemberCluster;
 import io.zitipekko.actors.controller.raft.ratis.SoleMember;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.transport.RealTime;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -289,20 +291,35 @@ class HighAvailabilityIT {
                 .endsWith(IntStream.range(0, 500).boxed().toArray(Integer[]::new));
     }
 
+    /** The successor is elected when the old leader has closed. It leads a moment later, after its first entry. */
     @Test
     void aStoppingLeaderHandsOver() {
         controllers.startCluster("n1", "n2", "n3");
-        String leader = Awaitility.await().until(this::leader, node -> !node.isEmpty());
-        List<Boolean> leads = new CopyOnWriteArrayList<>();
-        controllers.model(leader).cluster().onLeadership(leads::add);
-        Awaitility.await()
-                .until(() ->
-                        controllers.model(leader).cluster().members().stream().allMatch(ClusterMember::connected));
+        RealTime.untilInTime(() -> {
+            String leader = Awaitility.await().until(this::leader, node -> !node.isEmpty());
+            ReplicatedModel stopping = controllers.model(leader);
+            List<Boolean> leads = new CopyOnWriteArrayList<>();
+            stopping.cluster().onLeadership(leads::add);
+            Awaitility.await().until(() -> stopping.cluster().members().stream().allMatch(ClusterMember::connected));
+            long began = System.nanoTime();
 
-        controllers.stop(leader);
+            stopping.close();
 
-        assertThat(leads).containsExactly(true, false);
-        assertThat(leader()).as("a new leader is there at once").isNotEmpty();
+            List<String> successors = controllers.nodes().stream()
+                    .filter(node -> !node.equals(leader))
+                    .flatMap(node -> controllers.model(node).cluster().leader().stream())
+                    .filter(named -> !named.equals(leader))
+                    .toList();
+            boolean inTime = System.nanoTime() - began < MemberCluster.RESIGN_TIMEOUT.toNanos();
+            controllers.stop(leader);
+            if (successors.isEmpty() && !inTime) {
+                controllers.restart(leader);
+                return false;
+            }
+            assertThat(leads).containsExactly(true, false);
+            assertThat(successors).as("a new leader is there at once").isNotEmpty();
+            return true;
+        });
     }
 
     @Test

@@ -55,7 +55,7 @@ public final class MemberCluster implements ControllerCluster, MemberStates, Aut
     private static final int START_BEATS = 4;
 
     /** A stop of the whole machine allows less time than another transfer has. */
-    private static final Duration RESIGN = Duration.ofSeconds(3);
+    public static final Duration RESIGN_TIMEOUT = Duration.ofSeconds(3);
 
     /** Followers lag for a moment after each change, and learn the leader's index only with its next beat. */
     private static final Duration STALE_AFTER = Duration.ofSeconds(3);
@@ -505,9 +505,9 @@ public final class MemberCluster implements ControllerCluster, MemberStates, Aut
         try {
             membership
                     .members()
-                    .handOver("", RESIGN)
+                    .handOver("", RESIGN_TIMEOUT)
                     .toCompletableFuture()
-                    .get(RESIGN.toMillis(), TimeUnit.MILLISECONDS);
+                    .get(RESIGN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException _) {
