@@ -416,9 +416,8 @@ public final class IncrementalPolicyIndex implements PolicyIndex {
 
     @Override
     public Set<RouterId> routers(IdentityId identity, ServiceId service) {
-        RoaringBitmap ofIdentity = routerOrdinals(identity);
-        RoaringBitmap ofService = routerOrdinals(service);
-        return routerSet(ofIdentity == ofService ? ofIdentity : RoaringBitmap.and(ofIdentity, ofService));
+        return routerSet(
+                edgeRouterPolicies.rightAmong(identities.get(identity.value()), routers, routerOrdinals(service)));
     }
 
     @Override

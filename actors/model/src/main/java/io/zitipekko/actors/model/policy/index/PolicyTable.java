@@ -132,6 +132,28 @@ final class PolicyTable<T> {
         return across(left, right, member, rightMembers, wanted);
     }
 
+    /**
+     * Those of {@code among} on the right side that any policy joins with {@code member} on the left side. It stops once it has
+     * found them all, because thousands of policies may give a member the same few.
+     */
+    RoaringBitmap rightAmong(Members.@Nullable Member member, Members rightMembers, RoaringBitmap among) {
+        RoaringBitmap reached = new RoaringBitmap();
+        if (member == null || among.isEmpty()) {
+            return reached;
+        }
+        for (Set<String> policies : left.naming(member)) {
+            for (String policy : policies) {
+                if (Objects.requireNonNull(left.of(policy)).contains(member)) {
+                    reached.or(Objects.requireNonNull(right.of(policy)).among(rightMembers));
+                    if (reached.contains(among)) {
+                        return among;
+                    }
+                }
+            }
+        }
+        return RoaringBitmap.and(reached, among);
+    }
+
     /** The members on the left side that any policy joins with {@code member} on the right side. */
     RoaringBitmap leftOf(Members.@Nullable Member member, Members leftMembers, Predicate<T> wanted) {
         return across(right, left, member, leftMembers, wanted);
