@@ -51,6 +51,14 @@ final class Changes {
     private static final Set<String> OWNERS = Set.of("identityId", "routerId", "personId");
     private static final int MAX_LIST_LENGTH = 4000;
 
+    /** The JVM builds a record's components anew at each call, and one large change reads a hundred thousand fields. */
+    private static final ClassValue<List<RecordComponent>> FIELDS = new ClassValue<>() {
+        @Override
+        protected List<RecordComponent> computeValue(Class<?> type) {
+            return List.of(type.getRecordComponents());
+        }
+    };
+
     private Changes() {}
 
     /** Leaves out revocations that follow from a logout or another change, the marks of own ends, requests, and grants with their policies, which have records of their own. */
@@ -167,7 +175,7 @@ final class Changes {
         if (before == null || after == null) {
             return List.of();
         }
-        return Stream.of(after.getClass().getRecordComponents())
+        return FIELDS.get(after.getClass()).stream()
                 .filter(field -> field.getType() == Entity.Meta.class
                         ? !before.meta().tags().equals(after.meta().tags())
                         : !Objects.deepEquals(value(field, before), value(field, after)))
@@ -198,7 +206,7 @@ final class Changes {
 
     /** The first of these fields that has a value. */
     static Optional<Object> field(Object entity, Set<String> names) {
-        return Stream.of(entity.getClass().getRecordComponents())
+        return FIELDS.get(entity.getClass()).stream()
                 .filter(field -> names.contains(field.getName()))
                 .flatMap(field -> Stream.ofNullable(value(field, entity)))
                 .findFirst();
