@@ -38,7 +38,7 @@ final class PageTypes {
         schemas.named(name, () -> JavaSchemas.body(name)
                 .or(() -> ofPage(name))
                 .map(type -> new JavaSchemas(schemas).of(type, true))
-                .orElseGet(() -> schemas.inline(name, List.of())));
+                .orElseGet(() -> schemas.inline(name)));
     }
 
     /** {@code Tables.ServiceRow} has the name {@code TablesServiceRow}, and {@code PortalRoutes.Opened} the name {@code Opened}. */

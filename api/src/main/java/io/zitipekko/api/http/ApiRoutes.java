@@ -42,7 +42,7 @@ public final class ApiRoutes {
      *
      * @param path below the base path, with variables in braces: {@code /services/{id}}
      */
-    public record Operation(String method, String path, Access access, MediaTypes media) {}
+    public record Operation(String method, String path, Access access) {}
 
     /** All operations, in the order of their addition. */
     public List<Operation> operations() {
@@ -50,8 +50,7 @@ public final class ApiRoutes {
                 .map(route -> new Operation(
                         route.method(),
                         route.path().equals(basePath) ? "/" : route.path().substring(basePath.length()),
-                        route.access(),
-                        route.media()))
+                        route.access()))
                 .toList();
     }
 

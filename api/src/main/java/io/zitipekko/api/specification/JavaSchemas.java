@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.entity.Fleet;
 import io.zitipekko.api.entity.Words;
+import io.zitipekko.api.http.Json;
 import io.zitipekko.bodies.EntityFields;
 import io.zitipekko.bodies.json.BodyField;
 import io.zitipekko.bodies.schema.Doc;
@@ -24,19 +25,21 @@ import java.util.stream.Stream;
 /** The schemas of the records that routes read or write, and of the enums whose constants they write as words. */
 record JavaSchemas(Schemas schemas) {
     private static final String BODIES = EntityFields.class.getPackageName() + ".";
-    private static final Map<Class<?>, String> PLAIN = Map.ofEntries(
-            Map.entry(String.class, "string"),
-            Map.entry(Instant.class, "time"),
-            Map.entry(Object.class, "any"),
-            Map.entry(JsonNode.class, "any"),
-            Map.entry(int.class, "int"),
-            Map.entry(Integer.class, "int"),
-            Map.entry(long.class, "int"),
-            Map.entry(Long.class, "int"),
-            Map.entry(double.class, "number"),
-            Map.entry(Double.class, "number"),
-            Map.entry(boolean.class, "bool"),
-            Map.entry(Boolean.class, "bool"));
+    private static final ObjectNode TIME = Schemas.typed("string").put("format", "date-time");
+    private static final ObjectNode INTEGER = Schemas.typed("integer").put("format", "int64");
+    private static final Map<Class<?>, ObjectNode> PLAIN = Map.ofEntries(
+            Map.entry(String.class, Schemas.typed("string")),
+            Map.entry(Instant.class, TIME),
+            Map.entry(Object.class, Json.object()),
+            Map.entry(JsonNode.class, Json.object()),
+            Map.entry(int.class, INTEGER),
+            Map.entry(Integer.class, INTEGER),
+            Map.entry(long.class, INTEGER),
+            Map.entry(Long.class, INTEGER),
+            Map.entry(double.class, Schemas.typed("number")),
+            Map.entry(Double.class, Schemas.typed("number")),
+            Map.entry(boolean.class, Schemas.typed("boolean")),
+            Map.entry(Boolean.class, Schemas.typed("boolean")));
 
     /** The record of the module of bodies whose schema has this name: {@code GrantBody.Create} for {@code GrantCreate}. */
     static Optional<Class<?>> body(String name) {
@@ -73,8 +76,8 @@ record JavaSchemas(Schemas schemas) {
                     : Collection.class.isAssignableFrom(raw) ? Schemas.listOf(inner) : Schemas.mapOf(inner);
         }
         Class<?> raw = (Class<?>) type;
-        String plain = PLAIN.get(raw);
-        return plain != null ? schemas.of(plain) : schemas.named(name(raw), () -> content(raw));
+        ObjectNode plain = PLAIN.get(raw);
+        return plain != null ? plain.deepCopy() : schemas.named(name(raw), () -> content(raw));
     }
 
     private static String name(Class<?> type) {
@@ -114,7 +117,11 @@ record JavaSchemas(Schemas schemas) {
         OneOf words = field.getAnnotation(OneOf.class);
         Range range = field.getAnnotation(Range.class);
         if (reference != null) {
-            return schemas.of(reference.value());
+            return switch (reference.value()) {
+                case "object" -> Schemas.typed("object").put("additionalProperties", true);
+                case "time" -> TIME.deepCopy();
+                default -> schemas.of(reference.value());
+            };
         }
         if (words != null) {
             return Schemas.words(List.of(words.value()));

@@ -4,32 +4,25 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.api.http.ApiRoutes.Operation;
 import io.zitipekko.api.http.Json;
-import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.management.identity.Permissions;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * The OpenAPI 3.0 document of an API. The routes give its operations, their content types and who may call them. {@link Descriptions} give the
+ * The OpenAPI 3.0 document of an API. The routes give its operations and who may call them. {@link Descriptions} give the
  * rest. An operation without a description has no {@code operationId}.
  */
 public final class OpenApi {
 
     private static final Pattern VARIABLE = Pattern.compile("\\{([^}]+)}");
 
-    private static final List<Line> ERRORS = Line.parse("""
-            400 error  The request is invalid. The cause says why.
-            401 error  UNAUTHORIZED: the token is missing or invalid, or the caller lacks a permission.
-            404 error  NOT_FOUND.
-            413 bare TooLargeResponse  The body is too large.
-            429 error  The controller is busy. Retry later.
-            503 error  CLUSTER_NO_LEADER or TIMEOUT. A change may have been made.
-            default error  Another error.
-            """);
+    private static final String RESPONSES = "#/components/responses/";
 
-    private static final Line NO_DATA = Line.parse("200 empty").getFirst();
+    /** Any operation may answer with these. */
+    private static final List<String> ERRORS = List.of("400", "401", "404", "413", "429", "503", "default");
 
     private final Descriptions descriptions;
     private final Schemas schemas;
@@ -38,7 +31,10 @@ public final class OpenApi {
     private OpenApi(String api) {
         this.descriptions = new Descriptions(api);
         this.schemas = new Schemas(descriptions);
-        ERRORS.forEach(error -> errors.set(errorName(error), response(error, List.of(ApiResponse.JSON))));
+        for (String status : ERRORS) {
+            String name = errorName(status);
+            errors.set(name, withSchemas(descriptions.components("responses").required(name)));
+        }
     }
 
     /** @param basePath that of the management, client or fabric API */
@@ -48,20 +44,7 @@ public final class OpenApi {
         ObjectNode out = Json.object().put("openapi", "3.0.3");
         out.putObject("info").put("title", "ziti-pekko " + name + " API").put("version", version);
         out.putArray("servers").addObject().put("url", basePath);
-        ObjectNode credentials = Json.object();
-        credentials
-                .putObject("bearer")
-                .put("type", "http")
-                .put("scheme", "bearer")
-                .put(
-                        "description",
-                        "The token from 'ziti-pekko login token', from POST authenticate, or from an OIDC login.");
-        credentials
-                .putObject("ztSession")
-                .put("type", "apiKey")
-                .put("in", "header")
-                .put("name", "zt-session")
-                .put("description", "The token from POST authenticate.");
+        JsonNode credentials = api.descriptions.components("securitySchemes");
         credentials
                 .fieldNames()
                 .forEachRemaining(
@@ -89,49 +72,68 @@ public final class OpenApi {
         }
         VARIABLE.matcher(operation.path())
                 .results()
-                .forEach(variable -> addParameter(out, variable.group(1), "path", true, schemas.of("string")));
-        descriptions.of(operation).ifPresent(line -> describe(operation, line, out));
+                .forEach(variable -> addParameter(out, variable.group(1), "path", true, Schemas.typed("string")));
+        descriptions.of(operation).ifPresent(written -> describe(written, out));
         ObjectNode responses = out.withObjectProperty("responses");
         ERRORS.stream()
-                .filter(error -> out.has("requestBody") || !error.word(0).equals("413"))
-                .forEach(error -> responses.putIfAbsent(
-                        error.word(0), Json.object().put("$ref", "#/components/responses/" + errorName(error))));
+                .filter(status -> out.has("requestBody") || !status.equals("413"))
+                .forEach(status ->
+                        responses.putIfAbsent(status, Json.object().put("$ref", RESPONSES + errorName(status))));
         return out;
     }
 
-    private static String errorName(Line error) {
-        return error.word(0).replace("default", "Other") + "Error";
+    private static String errorName(String status) {
+        return status.replace("default", "Other") + "Error";
     }
 
-    private void describe(Operation operation, Line description, ObjectNode out) {
-        out.put("operationId", description.word(2)).put("summary", description.text());
-        ObjectNode responses = out.putObject("responses");
-        if (description.children().stream().noneMatch(line -> line.word(0).matches("[12]\\d\\d"))) {
-            responses.set(NO_DATA.word(0), response(NO_DATA, List.of(ApiResponse.JSON)));
+    private void describe(JsonNode written, ObjectNode out) {
+        out.set("operationId", written.required("operationId"));
+        out.set("summary", written.required("summary"));
+        written.path("parameters").forEach(parameter -> addParameters(parameter, out));
+        if (written.has("requestBody")) {
+            ObjectNode body = withSchemas(written.required("requestBody"));
+            body.required("content").forEach(content -> schemas.letOmit(content.required("schema")));
+            out.set("requestBody", body);
         }
-        for (Line line : description.children()) {
-            switch (line.word(0)) {
-                case "query", "header" -> {
-                    ObjectNode all = schemas.inline(line.word(1), line.children());
-                    all.path("properties")
-                            .properties()
-                            .forEach(field -> addParameter(
-                                    out,
-                                    field.getKey(),
-                                    line.word(0),
-                                    Schemas.isRequired(all, field.getKey()),
-                                    (ObjectNode) field.getValue()));
-                }
-                case "body", "body?" -> {
-                    ObjectNode body = schemas.of(line.word(1), line);
-                    schemas.letOmit(body);
-                    out.putObject("requestBody")
-                            .put("required", line.word(0).equals("body"))
-                            .set("content", content(operation.media().read().subList(0, 1), body));
-                }
-                default ->
-                    responses.set(line.word(0), response(line, operation.media().written()));
-            }
+        ObjectNode responses = out.putObject("responses");
+        written.required("responses").forEachEntry((status, response) -> responses.set(status, response(response)));
+    }
+
+    private ObjectNode response(JsonNode written) {
+        return withSchemas(written.optional("$ref")
+                .map(reference -> reference.asText().substring(RESPONSES.length()))
+                .map(descriptions.components("responses")::required)
+                .orElse(written));
+    }
+
+    /** A copy of a request body or a response, with finished schemas. */
+    private ObjectNode withSchemas(JsonNode written) {
+        ObjectNode out = written.deepCopy();
+        for (JsonNode content : out.path("content")) {
+            content.optional("schema").ifPresent(schema -> ((ObjectNode) content).set("schema", schemas.of(schema)));
+        }
+        return out;
+    }
+
+    /** Lists each field of an exploded object as a parameter, so that generated clients take them one by one. */
+    private void addParameters(JsonNode written, ObjectNode operation) {
+        String in = written.required("in").asText();
+        if (!written.path("explode").asBoolean()) {
+            ObjectNode schema = Schemas.described(
+                    schemas.of(written.required("schema")),
+                    written.path("description").asText());
+            addParameter(
+                    operation,
+                    written.required("name").asText(),
+                    in,
+                    written.path("required").asBoolean(),
+                    schema);
+            return;
+        }
+        ObjectNode all = schemas.inline(written.required("schema"));
+        for (Map.Entry<String, JsonNode> field : all.path("properties").properties()) {
+            addParameter(operation, field.getKey(), in, Schemas.isRequired(all, field.getKey()), (ObjectNode)
+                    field.getValue());
         }
     }
 
@@ -142,55 +144,5 @@ public final class OpenApi {
         if (schema.has("description")) {
             parameter.set("description", schema.remove("description"));
         }
-    }
-
-    /** @param written the route's content types. They always include JSON, which a route with text or an image never writes */
-    private ObjectNode response(Line line, List<String> written) {
-        ObjectNode out = Json.object().put("description", line.text().isEmpty() ? "Success." : line.text());
-        Line fields = new Line(line.words(), "", line.children());
-        String type = line.word(2);
-        List<String> json = List.of(ApiResponse.JSON);
-        return switch (line.word(1)) {
-            case "none" -> out;
-            case "page" -> out.set("content", Json.object().set(written.getFirst(), Json.object()));
-            case "error" -> out.set("content", content(json, schemas.of("ErrorResponse")));
-            case "empty" ->
-                out.set("content", content(json, schemas.named("EmptyResponse", () -> data(Schemas.typed("object")))));
-            case "data" -> out.set("content", content(json, named(type, "Response", data(schemas.of(type, fields)))));
-            case "list" -> out.set("content", content(json, named(type, "List", list(schemas.of(type, fields)))));
-            case "bare" ->
-                out.set(
-                        "content",
-                        content(
-                                List.of("string", "binary").contains(type) ? written.subList(0, 1) : written,
-                                schemas.of(type, fields)));
-            default ->
-                throw new IllegalArgumentException(
-                        line.words() + " (expected: STATUS data|list|bare|page|empty|error|none)");
-        };
-    }
-
-    /** A generator makes one class for all operations that return a named type. */
-    private ObjectNode named(String type, String suffix, ObjectNode envelope) {
-        return type.matches("[A-Z]\\w*") ? schemas.named(type + suffix, () -> envelope) : envelope;
-    }
-
-    private ObjectNode data(ObjectNode data) {
-        ObjectNode envelope = Schemas.typed("object");
-        Schemas.put(envelope, "data", data, true);
-        Schemas.put(envelope, "meta", schemas.of("Meta"), false);
-        return envelope;
-    }
-
-    private ObjectNode list(ObjectNode item) {
-        ObjectNode envelope = data(Schemas.listOf(item));
-        Schemas.put(envelope, "meta", schemas.of("ListMeta"), true);
-        return envelope;
-    }
-
-    private static JsonNode content(List<String> types, JsonNode schema) {
-        ObjectNode content = Json.object();
-        types.forEach(type -> content.putObject(type).set("schema", schema));
-        return content;
     }
 }

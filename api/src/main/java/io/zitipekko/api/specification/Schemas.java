@@ -6,16 +6,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.http.Json;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Turns described types into the schemas of OpenAPI 3.0, and collects the named ones that a document uses. Not thread-safe. */
+/**
+ * Finishes the written schemas of {@link Descriptions}, and collects the named ones that a document uses. It replaces our
+ * {@code x-} keys, and merges the parts of an object, because generated clients handle {@code allOf} badly. Not thread-safe.
+ */
 final class Schemas {
 
     private static final String REFERENCE = "#/components/schemas/";
-    private static final Pattern RANGE = Pattern.compile("int\\((-?\\d+)\\.\\.(\\d*)\\)");
+    private static final List<String> ADJUSTMENTS = List.of("x-without", "x-required", "x-optional", "x-nullable");
 
     private final Descriptions descriptions;
     private final ObjectNode components = Json.object();
@@ -28,70 +30,101 @@ final class Schemas {
         return components;
     }
 
-    /** @param line has the text about it, and the fields of its innermost {@code object} */
-    ObjectNode of(String type, Line line) {
-        return described(of(type, line.children(), false), line.text());
-    }
-
     static ObjectNode described(ObjectNode schema, String text) {
         return text.isEmpty() ? schema : extensible(schema).put("description", text);
     }
 
-    ObjectNode of(String type) {
-        return of(type, List.of(), false);
+    /** A reference to a written schema, to a record of the bodies, or to the envelope of one of them. */
+    ObjectNode of(String name) {
+        Optional<JsonNode> written = descriptions.schema(name);
+        if (written.isPresent()) {
+            return isAlias(written.get()) ? of(written.get()) : named(name, () -> of(written.get()));
+        }
+        return JavaSchemas.body(name)
+                .map(body -> new JavaSchemas(this).of(body, false))
+                .orElseGet(() -> named(name, () -> envelope(name)));
     }
 
-    /** Like {@link #of}, but never a reference. */
-    ObjectNode inline(String type, List<Line> fields) {
-        return of(type, fields, true);
+    private static boolean isAlias(JsonNode written) {
+        return written.has("$ref") || written.has("x-java");
     }
 
-    private ObjectNode of(String type, List<Line> fields, boolean inline) {
-        if (type.endsWith("?")) {
-            return nullable(of(type.substring(0, type.length() - 1), fields, false));
-        }
-        if (type.startsWith("[") || type.startsWith("{")) {
-            ObjectNode inner = of(type.substring(1, type.length() - 1), fields, false);
-            return type.startsWith("[") ? listOf(inner) : mapOf(inner);
-        }
-        if (type.startsWith("java:")) {
-            return new JavaSchemas(this).of(JavaSchemas.named(type.substring("java:".length())), inline);
-        }
-        if (type.startsWith("file:")) {
-            return type.equals("file:") ? FileSchemas.file(this) : FileSchemas.entity(type.substring("file:".length()));
-        }
-        if (type.contains("|")) {
-            return words(List.of(type.replaceFirst("^\\|", "").split("\\|")));
-        }
-        Matcher range = RANGE.matcher(type);
-        if (range.matches()) {
-            ObjectNode number = of("int").put("minimum", Long.parseLong(range.group(1)));
-            return range.group(2).isEmpty() ? number : number.put("maximum", Long.parseLong(range.group(2)));
-        }
-        return switch (type) {
-            case "string" -> typed("string");
-            case "binary" -> typed("string").put("format", "binary");
-            case "time" -> typed("string").put("format", "date-time");
-            case "int" -> typed("integer").put("format", "int64");
-            case "number" -> typed("number");
-            case "bool" -> typed("boolean");
-            case "any" -> Json.object();
-            case "object", "" -> fields.isEmpty() ? typed("object").put("additionalProperties", true) : object(fields);
-            default ->
-                descriptions
-                        .type(type)
-                        .map(line -> described(line, inline))
-                        .or(() -> JavaSchemas.body(type).map(body -> new JavaSchemas(this).of(body, inline)))
-                        .orElseThrow(() -> new IllegalArgumentException("type '" + type + "' is not described"));
-        };
+    ObjectNode of(JsonNode written) {
+        ObjectNode schema = core(written);
+        return described(
+                written.path("nullable").asBoolean() ? nullable(schema) : schema,
+                written.path("description").asText());
     }
 
-    private ObjectNode described(Line type, boolean inline) {
-        if (inline) {
-            return inline(type.word(2), type.children());
+    /** Like {@link #of(String)}, but never a reference. */
+    ObjectNode inline(String name) {
+        return descriptions
+                .schema(name)
+                .map(this::inline)
+                .or(() -> JavaSchemas.body(name).map(body -> new JavaSchemas(this).of(body, true)))
+                .orElseThrow(() -> undescribed(name));
+    }
+
+    ObjectNode inline(JsonNode written) {
+        if (written.has("$ref")) {
+            return inline(target(written));
         }
-        boolean alias = type.word(2).matches("[A-Z]\\w*|java:.*");
-        return alias ? of(type.word(2)) : named(type.word(1), () -> of(type.word(2), type));
+        return written.has("x-java") ? java(written, true) : core(written);
+    }
+
+    private static String target(JsonNode reference) {
+        return reference.required("$ref").asText().substring(REFERENCE.length());
+    }
+
+    /** Without {@code nullable} and {@code description}. */
+    private ObjectNode core(JsonNode written) {
+        if (written.has("$ref")) {
+            return of(target(written));
+        }
+        if (written.has("x-java")) {
+            return java(written, false);
+        }
+        if (written.has("x-file")) {
+            String part = written.required("x-file").asText();
+            return part.equals("#") ? FileSchemas.file(this) : FileSchemas.entity(part);
+        }
+        if (written.has("allOf") && !written.has("type")) {
+            return of(written.required("allOf").required(0));
+        }
+        if (written.has("allOf") || written.has("properties")) {
+            return object(written);
+        }
+        ObjectNode schema = written.<ObjectNode>deepCopy().without(List.of("nullable", "description"));
+        for (String inner : List.of("items", "additionalProperties")) {
+            if (written.path(inner).isObject()) {
+                schema.set(inner, of(written.required(inner)));
+            }
+        }
+        return schema;
+    }
+
+    private ObjectNode java(JsonNode written, boolean inline) {
+        return new JavaSchemas(this)
+                .of(JavaSchemas.named(written.required("x-java").asText()), inline);
+    }
+
+    /** {@code GrantResponse} has one {@code Grant} as its data, and {@code GrantList} a page of them. */
+    private ObjectNode envelope(String name) {
+        ObjectNode envelope = typed("object");
+        if (name.endsWith("Response")) {
+            put(envelope, "data", of(name.replaceFirst("Response$", "")), true);
+            put(envelope, "meta", of("Meta"), false);
+        } else if (name.endsWith("List")) {
+            put(envelope, "data", listOf(of(name.replaceFirst("List$", ""))), true);
+            put(envelope, "meta", of("ListMeta"), true);
+        } else {
+            throw undescribed(name);
+        }
+        return envelope;
+    }
+
+    private static IllegalArgumentException undescribed(String name) {
+        return new IllegalArgumentException("schema '" + name + "' is not described");
     }
 
     /** A reference to the schema of this name, which is made at its first use. */
@@ -102,30 +135,25 @@ final class Schemas {
         return Json.object().put("$ref", REFERENCE + name);
     }
 
-    private ObjectNode object(List<Line> fields) {
+    /** A field of a later part replaces that of an earlier one. */
+    private ObjectNode object(JsonNode written) {
         ObjectNode object = typed("object");
-        for (Line field : fields) {
-            String first = field.word(0);
-            if (first.startsWith("...")) {
-                putAll(object, inline(first.substring("...".length()), List.of()));
-            } else if (first.startsWith("@")) {
-                adjust(object, first, field.words().subList(1, field.words().size()));
-            } else {
-                for (String name : first.split(",", -1)) {
-                    put(object, name.replace("?", ""), of(field.word(1), field), !name.endsWith("?"));
-                }
-            }
+        written.path("allOf").forEach(part -> putAll(object, inline(part)));
+        written.path("properties")
+                .forEachEntry((name, field) -> put(object, name, of(field), isRequired(written, name)));
+        if (written.path("x-partial").asBoolean()) {
+            object.findParents("required").forEach(nested -> ((ObjectNode) nested).remove("required"));
         }
+        ADJUSTMENTS.stream().filter(written::has).forEach(how -> adjust(object, how, written.required(how)));
         return object;
     }
 
-    private static void adjust(ObjectNode object, String how, List<String> names) {
-        if (how.equals("@required")) {
+    private static void adjust(ObjectNode object, String how, JsonNode paths) {
+        if (how.equals("x-required")) {
             object.remove("required");
-        } else if (names.isEmpty()) {
-            object.findParents("required").forEach(nested -> ((ObjectNode) nested).remove("required"));
         }
-        for (String path : names) {
+        for (JsonNode each : paths) {
+            String path = each.asText();
             int dot = path.lastIndexOf('.');
             ObjectNode owner = dot < 0 ? object : field(object, path.substring(0, dot));
             adjust(owner.has("items") ? owner.withObjectProperty("items") : owner, how, path.substring(dot + 1));
@@ -135,15 +163,14 @@ final class Schemas {
     private static void adjust(ObjectNode object, String how, String name) {
         ObjectNode field = field(object, name);
         switch (how) {
-            case "@required" -> put(object, name, field.without("nullable"), true);
-            case "@optional" -> put(object, name, field, false);
-            case "@nullable" -> put(object, name, nullable(field), isRequired(object, name));
-            case "@without" -> {
+            case "x-required" -> put(object, name, field.without("nullable"), true);
+            case "x-optional" -> put(object, name, field, false);
+            case "x-nullable" -> put(object, name, nullable(field), isRequired(object, name));
+            case "x-without" -> {
                 put(object, name, field, false);
                 object.withObjectProperty("properties").remove(name);
             }
-            default ->
-                throw new IllegalArgumentException(how + " (expected: @required, @optional, @nullable or @without)");
+            default -> throw new IllegalArgumentException(how + " (expected: one of " + ADJUSTMENTS + ")");
         }
     }
 
@@ -204,7 +231,7 @@ final class Schemas {
      */
     void letOmit(JsonNode schema) {
         if (schema.has("$ref")) {
-            letOmit(components.required(schema.path("$ref").asText().substring(REFERENCE.length())));
+            letOmit(components.required(target(schema)));
         }
         schema.path("properties").properties().forEach(field -> {
             JsonNode value = field.getValue();
@@ -241,7 +268,7 @@ final class Schemas {
             words.addNull();
         }
         if (schema.has("allOf")) {
-            String name = schema.at("/allOf/0/$ref").asText().substring(REFERENCE.length());
+            String name = target(schema.at("/allOf/0"));
             ObjectNode reference = named(name + "OrNull", () -> {
                 ObjectNode copy = nullable(components.required(name).deepCopy());
                 admitNull(copy);

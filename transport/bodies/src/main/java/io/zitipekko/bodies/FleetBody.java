@@ -26,8 +26,7 @@ public record FleetBody(
         int routerCount,
         long onlineCount,
 
-        @SchemaRef("java:actors.model.entity.Fleet$Rollout") @Nullable
-        JsonNode rollout) {
+        @SchemaRef("FleetRollout") @Nullable JsonNode rollout) {
     /** The settings of a POST, PUT or PATCH. */
     public record Patch(
             @SchemaRef("object") Optional<JsonNode> tags,

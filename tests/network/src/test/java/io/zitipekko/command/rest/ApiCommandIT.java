@@ -85,10 +85,10 @@ class ApiCommandIT {
         }
 
         for (String file : List.of("shared", "management", "client", "fabric")) {
-            try (InputStream in = Objects.requireNonNull(OpenApi.class.getResourceAsStream(file + ".api"))) {
-                assertThat(new String(in.readAllBytes(), UTF_8).lines().filter(line -> line.matches("[A-Z]+ .*")))
+            try (InputStream in = Objects.requireNonNull(OpenApi.class.getResourceAsStream(file + ".yaml"))) {
+                assertThat(new String(in.readAllBytes(), UTF_8).lines().filter(line -> line.contains("operationId: ")))
                         .isNotEmpty()
-                        .allMatch(line -> served.contains(line.split(" ", -1)[2]), "has a route");
+                        .allMatch(line -> served.contains(line.replaceFirst(".*: ", "")), "has a route");
             }
         }
     }

@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Names the type of a field in the descriptions of the APIs, if Java has it only as a tree or a text. */
+/** The schema of a field that Java has only as a tree or a text: a name from the APIs' descriptions, {@code object} or {@code time}. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
 public @interface SchemaRef {
