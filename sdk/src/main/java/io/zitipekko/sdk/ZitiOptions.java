@@ -7,6 +7,7 @@ import io.zitipekko.transport.text.GoDuration;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Time-outs and pauses of a {@link ZitiContext}, its kind of log-in, and whether it renews certificates. The default
@@ -210,38 +211,12 @@ public record ZitiOptions(
 
     /** A copy with which {@code connect} also succeeds if no controller answers. Each later call then tries the login again. A refusal still fails. */
     public ZitiOptions withKeepsTrying(boolean wanted) {
-        return new ZitiOptions(
-                httpTimeout,
-                connectTimeout,
-                probeInterval,
-                probeTimeout,
-                retryMin,
-                retryMax,
-                clock,
-                login,
-                renewal,
-                openTelemetry,
-                resumeTimeout,
-                directPaths,
-                wanted);
+        return with(copy -> copy.keepsTrying = wanted);
     }
 
     /** A copy that takes direct paths where the network allows them, or always stays with the routers. */
     public ZitiOptions withDirectPaths(boolean allowed) {
-        return new ZitiOptions(
-                httpTimeout,
-                connectTimeout,
-                probeInterval,
-                probeTimeout,
-                retryMin,
-                retryMax,
-                clock,
-                login,
-                renewal,
-                openTelemetry,
-                resumeTimeout,
-                allowed,
-                keepsTrying);
+        return with(copy -> copy.directPaths = allowed);
     }
 
     /**
@@ -251,78 +226,32 @@ public record ZitiOptions(
      * @throws IllegalArgumentException unless it is 1 second to 24 hours, or zero
      */
     public ZitiOptions withResumeTimeout(Duration timeout) {
-        return new ZitiOptions(
-                httpTimeout,
-                connectTimeout,
-                probeInterval,
-                probeTimeout,
-                retryMin,
-                retryMax,
-                clock,
-                login,
-                renewal,
-                openTelemetry,
-                timeout,
-                directPaths,
-                keepsTrying);
+        return with(copy -> copy.resumeTimeout = timeout);
     }
 
     /** A copy with another clock. */
     public ZitiOptions withClock(Clock other) {
-        return new ZitiOptions(
-                httpTimeout,
-                connectTimeout,
-                probeInterval,
-                probeTimeout,
-                retryMin,
-                retryMax,
-                other,
-                login,
-                renewal,
-                openTelemetry,
-                resumeTimeout,
-                directPaths,
-                keepsTrying);
+        return with(copy -> copy.clock = other);
     }
 
     /** A copy with other options for the log-in. */
     public ZitiOptions withLogin(LoginOptions other) {
-        return new ZitiOptions(
-                httpTimeout,
-                connectTimeout,
-                probeInterval,
-                probeTimeout,
-                retryMin,
-                retryMax,
-                clock,
-                other,
-                renewal,
-                openTelemetry,
-                resumeTimeout,
-                directPaths,
-                keepsTrying);
+        return with(copy -> copy.login = other);
     }
 
     /** A copy that renews the certificate of an identity file, or leaves it as it is. */
     public ZitiOptions withRenewal(boolean wanted) {
-        return new ZitiOptions(
-                httpTimeout,
-                connectTimeout,
-                probeInterval,
-                probeTimeout,
-                retryMin,
-                retryMax,
-                clock,
-                login,
-                wanted,
-                openTelemetry,
-                resumeTimeout,
-                directPaths,
-                keepsTrying);
+        return with(copy -> copy.renewal = wanted);
     }
 
     /** A copy that records the spans of dials with this instance. */
     public ZitiOptions withOpenTelemetry(OpenTelemetry instance) {
+        return with(copy -> copy.openTelemetry = Optional.of(instance));
+    }
+
+    private ZitiOptions with(Consumer<Copy> change) {
+        Copy copy = new Copy();
+        change.accept(copy);
         return new ZitiOptions(
                 httpTimeout,
                 connectTimeout,
@@ -330,13 +259,24 @@ public record ZitiOptions(
                 probeTimeout,
                 retryMin,
                 retryMax,
-                clock,
-                login,
-                renewal,
-                Optional.of(instance),
-                resumeTimeout,
-                directPaths,
-                keepsTrying);
+                copy.clock,
+                copy.login,
+                copy.renewal,
+                copy.openTelemetry,
+                copy.resumeTimeout,
+                copy.directPaths,
+                copy.keepsTrying);
+    }
+
+    /** A generated builder would be public, and so a part of the SDK's API. */
+    private final class Copy {
+        Clock clock = clock();
+        LoginOptions login = login();
+        boolean renewal = renewal();
+        Optional<OpenTelemetry> openTelemetry = openTelemetry();
+        Duration resumeTimeout = resumeTimeout();
+        boolean directPaths = directPaths();
+        boolean keepsTrying = keepsTrying();
     }
 
     /** @throws IllegalArgumentException when {@code retryMin} is not positive or exceeds {@code retryMax} */

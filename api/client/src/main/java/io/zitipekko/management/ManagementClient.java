@@ -9,6 +9,7 @@ import io.zitipekko.bodies.PublicUrlBody;
 import io.zitipekko.bodies.json.Bodies;
 import io.zitipekko.sdk.auth.Refusal;
 import io.zitipekko.sdk.auth.SessionToken;
+import io.zitipekko.sdk.http.Failover;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.sdk.json.JsonText;
@@ -82,7 +83,7 @@ public final class ManagementClient {
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
-    private final ControllerAddresses controllers;
+    private final Controllers controllers;
     private final Handshakes handshakes;
     private final List<Map.Entry<String, String>> credentials;
     private final SSLContext tls;
@@ -124,7 +125,7 @@ public final class ManagementClient {
             SSLContext tls,
             Consumer<String> moved,
             RequestSettings settings) {
-        this.controllers = new ControllerAddresses(urls, moved);
+        this.controllers = new Controllers(urls, moved);
         this.handshakes = new Handshakes(HEAD_START, HANDSHAKE_WITHIN);
         this.credentials = List.copyOf(credentials);
         this.tls = tls;
@@ -370,7 +371,7 @@ public final class ManagementClient {
     }
 
     private String reachable() {
-        List<String> urls = controllers.inTurn();
+        List<String> urls = controllers.failover.inTurn();
         Optional<String> found = urls.size() > 1 ? firstReachable(urls) : Optional.empty();
         found.ifPresent(controllers::use);
         return found.orElse(urls.getFirst());
@@ -395,7 +396,7 @@ public final class ManagementClient {
             // Every identity may list the client APIs. If this controller has both at one address, the others likely do
             // too.
             List<String> urls = addresses(evenIfStale("/edge/client/v1/controllers"), "edge-client");
-            return urls.contains(controllers.inTurn().getFirst()) ? urls : List.of();
+            return urls.contains(controllers.failover.inTurn().getFirst()) ? urls : List.of();
         }
     }
 
@@ -569,6 +570,28 @@ public final class ManagementClient {
         JsonNode parse(HttpAnswer answer) throws IOException;
     }
 
+    /** What the copies of a client share. */
+    private static final class Controllers {
+        final Failover<String> failover;
+        /** Learns the URL of the controller that gets the requests from now on. */
+        private final Consumer<String> moved;
+
+        volatile boolean answered;
+
+        Controllers(List<String> urls, Consumer<String> moved) {
+            this.failover = new Failover<>(urls);
+            this.moved = moved;
+        }
+
+        /** This controller has answered. */
+        void use(String url) {
+            answered = true;
+            if (failover.prefer(url)) {
+                moved.accept(url);
+            }
+        }
+    }
+
     private Response exchange(
             String method,
             String path,
@@ -613,7 +636,7 @@ public final class ManagementClient {
 
     private boolean learnsControllers() {
         try {
-            return controllers.add(inEdge().controllers());
+            return controllers.failover.add(inEdge().controllers());
         } catch (ManagementException e) {
             LOG.debug("cannot list the other controllers: {}", e.getMessage());
             return false;
@@ -629,13 +652,13 @@ public final class ManagementClient {
             Parser parser) {
         // A frozen controller accepts connections. Such a request could not be repeated elsewhere, or only after
         // minutes.
-        if (!controllers.hasAnswered()
+        if (!controllers.answered
                 && (!method.equals("GET") || settings.timeout().compareTo(RequestSettings.DEFAULTS.timeout()) > 0)) {
             reachable();
         }
         ManagementException failure = null;
         ManagementException stale = null;
-        List<String> untried = new ArrayList<>(controllers.inTurn());
+        List<String> untried = new ArrayList<>(controllers.failover.inTurn());
         Deque<String> busy = new ArrayDeque<>();
         for (Optional<String> next = Optional.of(untried.getFirst()); next.isPresent(); next = nextOf(untried, busy)) {
             String url = next.get();
@@ -649,7 +672,7 @@ public final class ManagementClient {
                 settings.results().accept(method + " " + url + path + ": " + answer.status());
                 JsonNode json = parser.parse(answer);
                 boolean done = answer.status() < 300 || tolerated.test(answer.status());
-                if (done || !ControllerAddresses.mayRepeat(method, answer.status(), answer.body())) {
+                if (done || !RepeatPolicy.mayRepeat(method, answer.status(), json)) {
                     controllers.use(url);
                     if (done) {
                         return new Response(answer, json);
@@ -661,7 +684,7 @@ public final class ManagementClient {
                 stale = refusal.code().equals(StaleHeaders.REFUSAL) ? refusal : stale;
             } catch (IOException e) {
                 ManagementException lost = unreachable(url, e);
-                if (!ControllerAddresses.mayRepeat(method, e)) {
+                if (!RepeatPolicy.mayRepeat(method, e)) {
                     // This controller may have made the change, whatever the ones before it answered.
                     throw lost;
                 }

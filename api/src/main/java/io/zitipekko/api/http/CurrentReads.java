@@ -3,10 +3,10 @@ package io.zitipekko.api.http;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.QuorumRounds;
 import io.zitipekko.actors.model.Model;
-import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.api.http.answer.ApiError;
 import io.zitipekko.api.http.caller.Caller;
 import io.zitipekko.transport.staleness.StaleHeaders;
+import io.zitipekko.transport.text.Reason;
 import io.zitipekko.transport.thread.Timers;
 import java.time.Duration;
 import java.util.Optional;
@@ -72,12 +72,10 @@ record CurrentReads(Model model, ControllerCluster cluster, Timers timers, Quoru
     }
 
     private ApiError refusal() {
-        return ApiError.of(
-                StaleHeaders.REFUSAL,
-                503,
+        Reason reason = Reason.Code.NOTHING_CHANGED.with(
                 "controller '" + cluster.self() + "' may be out of date, because it "
                         + cluster.staleness().orElse("reaches no quorum")
-                        + ". A quorum is needed, so a majority of the controllers must be running and connected to each other; "
-                        + ModelException.UNTOUCHED);
+                        + ". A quorum is needed, so a majority of the controllers must be running and connected to each other");
+        return ApiError.of(StaleHeaders.REFUSAL, 503, reason.text()).coded(reason);
     }
 }

@@ -1,6 +1,7 @@
 package io.zitipekko.command.credentials;
 
 import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.sdk.http.Failover;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.transport.identity.ControllerCheck;
@@ -30,12 +31,6 @@ import javax.net.ssl.SSLContext;
 public record DeviceCalls(List<URI> controllers, SSLContext tls, PublicKey key) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_ANSWER_SIZE = 256 << 10;
-
-    /** A call to the client API of one controller. */
-    @FunctionalInterface
-    public interface Call<T> {
-        T at(URI controller) throws IOException;
-    }
 
     /**
      * Empty if the identity has no certificate.
@@ -70,21 +65,9 @@ public record DeviceCalls(List<URI> controllers, SSLContext tls, PublicKey key) 
         return Path.of(file + ".retired");
     }
 
-    /** The first result of the controllers. If all fail, the later failures are suppressed in the first. */
-    public <T> T atAny(Call<T> call) throws IOException {
-        IOException failure = null;
-        for (URI controller : controllers) {
-            try {
-                return call.at(controller);
-            } catch (IOException e) {
-                if (failure == null) {
-                    failure = e;
-                } else {
-                    failure.addSuppressed(e);
-                }
-            }
-        }
-        throw Objects.requireNonNull(failure, "an identity has a controller");
+    /** The first result of the controllers. */
+    public <T> T atAny(Failover.Call<URI, T, IOException> call) throws IOException {
+        return new Failover<>(controllers).atAny(call, IOException.class::isInstance);
     }
 
     public HttpAnswer send(String method, URI controller, String path) throws IOException {

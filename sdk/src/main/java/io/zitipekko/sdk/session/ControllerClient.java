@@ -8,6 +8,7 @@ import io.zitipekko.sdk.auth.ApiAnswers;
 import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.sdk.http.CallKind;
+import io.zitipekko.sdk.http.Failover;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.sdk.json.JsonText;
@@ -67,46 +68,34 @@ public final class ControllerClient {
     private static final class Controllers {
         private final List<URI> own;
         private final SecondOpinion secondOpinion = new SecondOpinion();
-        private volatile List<URI> all;
-        private volatile URI preferred;
+        private final Failover<URI> failover;
         private volatile Set<String> listedIds = Set.of();
         /** Whether another one may be faster: the preferred one has not answered yet, or a call to it has failed. */
         private volatile boolean inDoubt;
 
         Controllers(List<URI> own) {
             this.own = own;
-            this.all = own;
-            this.preferred = own.getFirst();
+            this.failover = new Failover<>(own);
             this.inDoubt = own.size() > 1;
         }
 
-        /** All controllers, and first the preferred one. */
-        List<URI> inTurn() {
-            List<URI> now = all;
-            int first = Math.max(0, now.indexOf(preferred));
-            return Stream.concat(now.subList(first, now.size()).stream(), now.subList(0, first).stream())
-                    .toList();
-        }
-
         boolean serves(URI controller) {
-            return !inDoubt && controller.equals(preferred);
+            return !inDoubt && controller.equals(failover.preferred());
         }
 
         void prefer(URI controller) {
-            preferred = controller;
+            failover.prefer(controller);
             inDoubt = false;
         }
 
         void suspectConnection(URI controller) {
-            if (controller.equals(preferred)) {
+            if (controller.equals(failover.preferred())) {
                 inDoubt = true;
             }
         }
 
         void replaceOthers(Stream<URI> others) {
-            all = Stream.concat(own.stream(), others.limit(MAX_CONTROLLERS))
-                    .distinct()
-                    .toList();
+            failover.replace(Stream.concat(own.stream(), others.limit(MAX_CONTROLLERS)));
         }
     }
 
@@ -199,12 +188,12 @@ public final class ControllerClient {
 
     /** The client APIs of all known controllers. */
     public List<URI> controllers() {
-        return controllers.all;
+        return controllers.failover.all();
     }
 
     /** The same, and first the one that has answered last. */
     public List<URI> inTurn() {
-        return controllers.inTurn();
+        return controllers.failover.inTurn();
     }
 
     /** The ids in the last list of {@link #presentControllers}. */
@@ -262,7 +251,7 @@ public final class ControllerClient {
                     || known.stream().anyMatch(one -> one.path("apiAddresses").has("edge-oidc"));
             return !storable || listed.isEmpty()
                     ? List.of()
-                    : Stream.concat(Stream.of(controllers.preferred), listed.stream())
+                    : Stream.concat(Stream.of(controllers.failover.preferred()), listed.stream())
                             .distinct()
                             .limit(MAX_CONTROLLERS)
                             .toList();
@@ -380,13 +369,14 @@ public final class ControllerClient {
             String text = body == null ? null : JsonText.of(body);
             Function<URI, CompletionStage<HttpAnswer>> send =
                     api -> site.http().send(method, URI.create(api + path), headers, text, kind);
-            CompletionStage<Answered> answered = isQuery && controllers.all.size() > 1
-                    ? controllers.secondOpinion.of(
-                            site.api(),
-                            send,
-                            isPoll ? SecondOpinion.LONG_TIMEOUT : SecondOpinion.TIMEOUT,
-                            () -> search(controllers.inTurn(), SecondOpinion.TIMEOUT))
-                    : send.apply(site.api()).thenApply(answer -> new Answered(site.api(), answer));
+            CompletionStage<Answered> answered =
+                    isQuery && controllers.failover.all().size() > 1
+                            ? controllers.secondOpinion.of(
+                                    site.api(),
+                                    send,
+                                    isPoll ? SecondOpinion.LONG_TIMEOUT : SecondOpinion.TIMEOUT,
+                                    () -> search(controllers.failover.inTurn(), SecondOpinion.TIMEOUT))
+                            : send.apply(site.api()).thenApply(answer -> new Answered(site.api(), answer));
             return answered.thenCompose(at -> learn(
                             new ControllerSite(site.http(), at.controller()), path, headers, at.answer())
                     .thenApply(_ -> {
@@ -397,7 +387,7 @@ public final class ControllerClient {
                         return json;
                     }));
         };
-        return isQuery ? atOne(call, controllers.inTurn()) : atOne(call);
+        return isQuery ? atOne(call, controllers.failover.inTurn()) : atOne(call);
     }
 
     private CompletionStage<Void> learn(
@@ -435,8 +425,8 @@ public final class ControllerClient {
      * that answers.
      */
     <T> CompletionStage<T> atOne(Function<ControllerSite, CompletionStage<T>> calls) {
-        controllers.suspectConnection(controllers.preferred);
-        return atOne(calls, controllers.inTurn());
+        controllers.suspectConnection(controllers.failover.preferred());
+        return atOne(calls, controllers.failover.inTurn());
     }
 
     private <T> CompletionStage<T> atOne(Function<ControllerSite, CompletionStage<T>> calls, List<URI> left) {

@@ -89,6 +89,8 @@ public record Reason(Code code, Map<String, String> values) {
         NAME_PER_MACHINE(
                 "is only for an SSH service on one named host, because each machine keeps its own name",
                 ": remove it (--name '')"),
+        /** The change was not even tried, so another controller may get it. The commands of 0.7.0 look for these words. */
+        NOTHING_CHANGED("{cause}; nothing was changed", ""),
         BAD_ITEM("{field} '{item}': {expected}", ""),
         PRIVATE_ADDRESS("address {address} is refused: it is private", ". To allow it, add it to {setting}");
 

@@ -85,8 +85,7 @@ public final class LeaderGate implements Model {
         if (model.fault().isEmpty()) {
             Optional<String> fault = fault();
             if (fault.isPresent()) {
-                return CompletableFuture.failedFuture(new ModelException(
-                        ModelException.Kind.NO_LEADER, fault.get() + "; " + ModelException.UNTOUCHED));
+                return CompletableFuture.failedFuture(ModelException.untried(fault.get()));
             }
         }
         CompletableFuture<Commit> answer = new CompletableFuture<>();

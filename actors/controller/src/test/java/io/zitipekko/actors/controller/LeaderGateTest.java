@@ -10,6 +10,7 @@ import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.writer.InMemoryModel;
+import io.zitipekko.transport.text.Reason;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Optional;
@@ -76,7 +77,10 @@ class LeaderGateTest {
                         refusal -> assertThat(refusal.kind()).isEqualTo(ModelException.Kind.NO_LEADER))
                 .hasMessageContaining("quorum is needed, so a majority of the controllers must be running")
                 .as("clients may ask another controller")
-                .hasMessageContaining(ModelException.UNTOUCHED);
+                .hasMessageContaining("nothing was changed")
+                .isInstanceOfSatisfying(
+                        ModelException.class,
+                        refusal -> assertThat(refusal.reason().code()).isEqualTo(Reason.Code.NOTHING_CHANGED));
         assertThat(gate.fault()).isPresent();
         assertThat(gate.storeFault())
                 .as("reads and dials go on, so this controller stays ready")
@@ -107,6 +111,6 @@ class LeaderGateTest {
         assertThat(answer).isCompletedExceptionally();
         assertThatThrownBy(answer::join)
                 .hasMessageContaining("the next leader may still apply this change")
-                .hasMessageNotContaining(ModelException.UNTOUCHED);
+                .hasMessageNotContaining("nothing was changed");
     }
 }

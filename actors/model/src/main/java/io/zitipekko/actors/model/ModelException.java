@@ -12,12 +12,6 @@ import java.util.Optional;
 public final class ModelException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * A refusal for lack of a leader has these words if the change was not even tried. Command lines of all releases look for
-     * them, and then ask another controller.
-     */
-    public static final String UNTOUCHED = "nothing was changed";
-
     /** The kind of refusal. */
     public enum Kind {
         /** The entity to change or delete does not exist. */
@@ -72,6 +66,11 @@ public final class ModelException extends RuntimeException {
         this.kind = kind;
         this.field = Optional.ofNullable(field);
         this.value = Optional.ofNullable(value);
+    }
+
+    /** A refusal for lack of a leader, before the change was even tried. */
+    public static ModelException untried(String cause) {
+        return new ModelException(Kind.NO_LEADER, Reason.Code.NOTHING_CHANGED.with(cause), null, null);
     }
 
     /** Whether a stage has failed with a refusal of one of these kinds. */

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.zitipekko.actors.fleet.FleetPort;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.tunneler.allow.AllowList;
@@ -47,6 +48,7 @@ import java.util.function.Supplier;
  * @param listenerLimits limits of its TLS listeners
  * @param mistakes those of its config file, which it tells its controllers
  */
+@RecordBuilder
 public record RouterSettings(
         RouterId id,
         Supplier<Identity> identity,
@@ -108,32 +110,11 @@ public record RouterSettings(
 
     /** The same, with these limits in place of those of the same kind. */
     public RouterSettings allowing(AllowList other) {
-        return with(other.over(allowed), mistakes);
+        return RouterSettingsBuilder.builder(this).allowed(other.over(allowed)).build();
     }
 
     public RouterSettings withMistakes(List<String> found) {
-        return with(allowed, List.copyOf(found));
-    }
-
-    private RouterSettings with(AllowList limits, List<String> found) {
-        return new RouterSettings(
-                id,
-                identity,
-                version,
-                controllers,
-                link,
-                edge,
-                transport,
-                forwarder,
-                csr,
-                dataDir,
-                metricsInterval,
-                watching,
-                fleet,
-                tunnel,
-                limits,
-                listenerLimits,
-                found);
+        return RouterSettingsBuilder.builder(this).mistakes(List.copyOf(found)).build();
     }
 
     /** A router without web servers that joins no actor cluster. */

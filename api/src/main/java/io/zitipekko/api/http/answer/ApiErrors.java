@@ -200,6 +200,7 @@ public final class ApiErrors {
             case CONFLICT, OVERLOADED -> tooManyRequests().because("UNHANDLED", message);
             case NO_LEADER ->
                 ApiError.of("CLUSTER_NO_LEADER", 503, "The cluster has no leader: " + message)
+                        .coded(refusal.reason())
                         .withHeader("Retry-After", RETRY_AFTER_SECONDS);
             case UNWRITABLE -> unhandled(message);
         };

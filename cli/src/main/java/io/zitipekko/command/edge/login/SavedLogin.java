@@ -3,6 +3,7 @@ package io.zitipekko.command.edge.login;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.nimbusds.jwt.JWTParser;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.zitipekko.bodies.Retirement;
 import io.zitipekko.bodies.json.Bodies;
 import io.zitipekko.command.systemd.ServerUnit;
@@ -12,6 +13,7 @@ import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.Credentials;
 import io.zitipekko.sdk.auth.SessionToken;
+import io.zitipekko.sdk.http.Failover;
 import io.zitipekko.sdk.login.ControllerSite;
 import io.zitipekko.sdk.login.LoggedIn;
 import io.zitipekko.sdk.login.Login;
@@ -65,6 +67,7 @@ import org.slf4j.LoggerFactory;
  * @param file where it is saved
  * @param readOnly whether commands refuse to change anything
  */
+@RecordBuilder
 public record SavedLogin(
         String url,
         String token,
@@ -365,18 +368,12 @@ public record SavedLogin(
         }
     }
 
+    private SavedLoginBuilder copy() {
+        return SavedLoginBuilder.builder(this);
+    }
+
     private SavedLogin withControllerIds() {
-        return new SavedLogin(
-                url,
-                token,
-                ControllerCheck.recordedIn(caPem),
-                provider,
-                refreshToken,
-                secondToken,
-                keyFiles,
-                others,
-                file,
-                readOnly);
+        return copy().caPem(ControllerCheck.recordedIn(caPem)).build();
     }
 
     /** Whether a saved login that trusts one of these CAs requires the SPIFFE id of controllers. */
@@ -455,16 +452,15 @@ public record SavedLogin(
     }
 
     private SavedLogin with(@Nullable List<String> others) {
-        return new SavedLogin(url, token, caPem, provider, refreshToken, secondToken, keyFiles, others, file, readOnly);
+        return copy().others(others).build();
     }
 
     private SavedLogin in(Path other) {
-        return new SavedLogin(
-                url, token, caPem, provider, refreshToken, secondToken, keyFiles, others, other, readOnly);
+        return copy().file(other).build();
     }
 
     SavedLogin asReadOnly() {
-        return new SavedLogin(url, token, caPem, provider, refreshToken, secondToken, keyFiles, others, file, true);
+        return copy().readOnly(true).build();
     }
 
     /** This log-in with another controller as the preferred one. */
@@ -472,17 +468,12 @@ public record SavedLogin(
         URI there = provider == null || other.equals(url)
                 ? provider
                 : URI.create(other + provider.getPath().replaceFirst("^.*/", "/"));
-        return new SavedLogin(
-                other,
-                token,
-                caPem,
-                there,
-                refreshToken,
-                secondToken,
-                keyFiles,
-                controllers().stream().filter(each -> !each.equals(other)).toList(),
-                file,
-                readOnly);
+        return copy().url(other)
+                .provider(there)
+                .others(controllers().stream()
+                        .filter(each -> !each.equals(other))
+                        .toList())
+                .build();
     }
 
     /** Later commands begin at this controller, too. Otherwise each of them would wait for the one that does not answer. */
@@ -500,40 +491,25 @@ public record SavedLogin(
 
     /** Tries the next controller only if one cannot be reached, because another answer is final. */
     private SavedLogin renewed(SSLContext tls) {
-        CommandFailure failure = null;
-        for (String controller : controllers()) {
-            try {
-                SavedLogin now = at(controller).renewedThere(tls);
-                if (isLast()) {
-                    now.save();
-                }
-                return now;
-            } catch (CommandFailure e) {
-                if (!(e.getCause() instanceof CompletionException
-                        && ZitiException.unwrapped(e.getCause()) instanceof IOException)) {
-                    throw e;
-                }
-                failure = failure == null ? e : failure;
-            }
+        SavedLogin now = new Failover<>(controllers())
+                .atAny(
+                        controller -> at(controller).renewedThere(tls),
+                        failure -> failure.getCause() instanceof CompletionException call
+                                && ZitiException.unwrapped(call) instanceof IOException);
+        if (isLast()) {
+            now.save();
         }
-        throw Objects.requireNonNull(failure, "a login has a controller");
+        return now;
     }
 
     private SavedLogin renewedThere(SSLContext tls) {
         try {
             LoggedIn next =
                     Login.renewed(site(tls), renewal()).toCompletableFuture().join();
-            return new SavedLogin(
-                    url,
-                    next.token().value(),
-                    caPem,
-                    next.renewal().map(LoggedIn.Renewal::provider).orElse(null),
-                    next.renewal().map(LoggedIn.Renewal::token).orElse(null),
-                    secondToken,
-                    keyFiles,
-                    others,
-                    file,
-                    readOnly);
+            return copy().token(next.token().value())
+                    .provider(next.renewal().map(LoggedIn.Renewal::provider).orElse(null))
+                    .refreshToken(next.renewal().map(LoggedIn.Renewal::token).orElse(null))
+                    .build();
         } catch (CompletionException e) {
             Throwable cause = ZitiException.unwrapped(e);
             if (cause instanceof IOException) {

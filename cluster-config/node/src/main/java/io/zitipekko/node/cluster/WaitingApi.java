@@ -1,10 +1,10 @@
 package io.zitipekko.node.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.api.health.HealthRoutes;
 import io.zitipekko.api.http.server.DecryptedHttp;
 import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.transport.text.Reason;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -54,9 +54,12 @@ public final class WaitingApi {
     static HttpResponse refusal(String reason) {
         ObjectNode body = CallLine.object();
         body.putObject("meta");
-        body.putObject("error")
-                .put("code", "CLUSTER_NO_LEADER")
-                .put("message", "This controller is not ready yet: " + reason + "; " + ModelException.UNTOUCHED);
+        Reason why = Reason.Code.NOTHING_CHANGED.with("This controller is not ready yet: " + reason);
+        ObjectNode error =
+                body.putObject("error").put("code", "CLUSTER_NO_LEADER").put("message", why.text());
+        why.values()
+                .forEach(
+                        error.putObject("reason").put("code", why.code().name()).putObject("values")::put);
         return json(UNAVAILABLE, body).addHeader(RawHeader.create("Retry-After", "5"));
     }
 

@@ -2,7 +2,6 @@ package io.zitipekko.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.actors.model.ModelException;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.junit.jupiter.api.Test;
@@ -14,6 +13,9 @@ class WaitingApiTest {
 
         assertThat(refusal.status().intValue()).isEqualTo(503);
         assertThat(((HttpEntity.Strict) refusal.entity()).getData().utf8String())
-                .contains("it is waiting for quorum, a majority", ModelException.UNTOUCHED);
+                .contains(
+                        "it is waiting for quorum, a majority",
+                        "nothing was changed",
+                        "\"reason\":{\"code\":\"NOTHING_CHANGED\"");
     }
 }

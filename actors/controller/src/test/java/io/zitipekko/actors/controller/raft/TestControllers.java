@@ -19,6 +19,7 @@ import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.text.Reason;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -329,7 +330,8 @@ final class TestControllers implements AutoCloseable {
     /** Proposes a change until it finds a leader. Without one, a controller refuses at once and has changed nothing. */
     static CompletableFuture<Commit> commit(Model model, Proposal proposal) {
         return model.propose(proposal).toCompletableFuture().exceptionallyCompose(failure -> {
-            if (!String.valueOf(Cause.of(failure).getMessage()).contains(ModelException.UNTOUCHED)) {
+            if (!(Cause.of(failure) instanceof ModelException refusal
+                    && refusal.reason().code() == Reason.Code.NOTHING_CHANGED)) {
                 return CompletableFuture.failedFuture(failure);
             }
             return pause().thenCompose(_ -> commit(model, proposal));

@@ -87,13 +87,7 @@ final class ChangeRequest {
                 .when(
                         () -> members.runningLeader().isPresent(),
                         () -> members.runningLeader().map(this::asking).orElseGet(this::awaitingLeader))
-                .after(
-                        MemberList.ELECTION,
-                        () -> refused(
-                                "",
-                                new ModelException(
-                                        NO_LEADER,
-                                        "no Raft leader at the moment, " + ModelException.UNTOUCHED + ": try again")))
+                .after(MemberList.ELECTION, () -> refused("", ModelException.untried("no Raft leader at the moment")))
                 .enter();
     }
 

@@ -1,9 +1,11 @@
 package io.zitipekko.management;
 
-import io.zitipekko.actors.model.ModelException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.transport.staleness.StaleHeaders;
 import io.zitipekko.transport.system.SystemError;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.ConnectionFailure;
+import io.zitipekko.transport.text.Reason;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
@@ -11,62 +13,16 @@ import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 
-/**
- * The controllers of one network. One of them gets all requests until it fails. Then the next one gets them, because all controllers know the API
- * sessions. Thread-safe.
- */
-final class ControllerAddresses {
+/** Decides whether another controller may get a request that has failed at one. */
+final class RepeatPolicy {
     /** Requests that may arrive twice, because the second one changes nothing more. */
     private static final Set<String> REPEATABLE = Set.of("GET", "PUT", "PATCH");
 
-    private volatile List<String> all;
-    private final Consumer<String> moved;
-    private volatile int current;
-    private volatile boolean answered;
-
-    /**
-     * @param all URLs of the controllers, the preferred one first
-     * @param moved is told the URL of the controller that gets the requests from now on
-     */
-    ControllerAddresses(List<String> all, Consumer<String> moved) {
-        this.all = List.copyOf(all);
-        this.moved = moved;
-    }
-
-    /** All controllers in the order in which a request tries them. */
-    List<String> inTurn() {
-        int first = current;
-        List<String> now = all;
-        return Stream.concat(now.subList(first, now.size()).stream(), now.subList(0, first).stream())
-                .toList();
-    }
-
-    /** Returns whether any of them is new. */
-    synchronized boolean add(List<String> urls) {
-        int before = all.size();
-        all = Stream.concat(all.stream(), urls.stream()).distinct().toList();
-        return all.size() > before;
-    }
-
-    /** This controller has answered. */
-    void use(String url) {
-        answered = true;
-        int index = all.indexOf(url);
-        if (index != current) {
-            current = index;
-            moved.accept(url);
-        }
-    }
-
-    boolean hasAnswered() {
-        return answered;
-    }
+    private RepeatPolicy() {}
 
     /** Whether another controller may get the request after this failure of a connection. */
     static boolean mayRepeat(String method, IOException failure) {
@@ -74,8 +30,13 @@ final class ControllerAddresses {
     }
 
     /** Whether another controller may get the request after this answer. */
-    static boolean mayRepeat(String method, int status, String answer) {
-        return status == 503 && (REPEATABLE.contains(method) || answer.contains(ModelException.UNTOUCHED));
+    static boolean mayRepeat(String method, int status, JsonNode answer) {
+        return status == 503 && (REPEATABLE.contains(method) || wasNotTried(answer.path("error")));
+    }
+
+    private static boolean wasNotTried(JsonNode error) {
+        return error.path("code").asText().equals(StaleHeaders.REFUSAL)
+                || error.at("/reason/code").asText().equals(Reason.Code.NOTHING_CHANGED.name());
     }
 
     /**
@@ -85,7 +46,7 @@ final class ControllerAddresses {
     private static boolean neverConnected(Throwable failure) {
         boolean refused = false;
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (!Stream.of(cause.getSuppressed()).allMatch(ControllerAddresses::neverConnected)) {
+            if (!Stream.of(cause.getSuppressed()).allMatch(RepeatPolicy::neverConnected)) {
                 return false;
             }
             refused |= lacksConnection(cause);
