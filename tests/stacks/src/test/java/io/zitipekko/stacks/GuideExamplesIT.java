@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The examples in docs/guides/java-*.md compile, and each fits on a screen. */
 final class GuideExamplesIT {
     private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
-    private static final int MOST_LINES = 20;
+    private static final int MAX_LINES = 20;
     /** The examples leave out the imports of the JDK. */
     private static final String JDK = Stream.of(
                     "java.io.*",
@@ -61,7 +61,7 @@ final class GuideExamplesIT {
                 .toList();
         assertThat(examples)
                 .hasSizeGreaterThan(5)
-                .allSatisfy(example -> assertThat(example.lines()).hasSizeLessThanOrEqualTo(MOST_LINES));
+                .allSatisfy(example -> assertThat(example.lines()).hasSizeLessThanOrEqualTo(MAX_LINES));
 
         assertThat(examples)
                 .as("OkHttp would dial the JVM's proxy as a service")
