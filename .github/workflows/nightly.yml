@@ -24,6 +24,7 @@ jobs:
           # The independent router is no part of this repository, so only a runner with ZITI_PEKKO_PEERS has it.
           - probe --may-skip probe
           - races
+          - long
           - mutation
           - fuzz
     runs-on: ubuntu-24.04

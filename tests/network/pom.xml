@@ -4,9 +4,10 @@
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tests</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-tests-network</artifactId>
   <name>ziti-pekko tests: whole networks in one JVM</name>
-  <!-- Its tests often wait for elections and timers. But each JVM loads the product anew, so the few smoke tests get only two. -->
+  <!-- Its tests often wait for elections and timers. But each JVM loads the product anew, so the few smoke tests get only two.
+       Beside other modules, more than three would only starve each other. -->
   <properties><test.jvms>2</test.jvms></properties>
-  <profiles><profile><id>full</id><properties><test.jvms>4</test.jvms></properties></profile></profiles>
+  <profiles><profile><id>full</id><properties><test.jvms>3</test.jvms></properties></profile></profiles>
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tests-support</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-model</artifactId><type>test-jar</type><scope>test</scope></dependency>

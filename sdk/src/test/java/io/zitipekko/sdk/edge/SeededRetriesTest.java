@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Crowds with the real {@link RouterPath}, {@link RouterReturn} and {@link BusyServer} at a server of limited capacity, in simulated time. */
 @Tag("slow")
+@Tag("long")
 class SeededRetriesTest {
     private static final long SECOND = 1_000_000_000L;
     /** The seconds that the router needs for a crowd's handshakes. */

@@ -30,6 +30,7 @@ final class SeededClaimsIT {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @Tag("long")
     void eachClaimHoldsAfterEachStep(long seed) {
         new SeededRuns<>(50, same -> new ClaimsRun(same, UNUSED)).check(seed);
     }

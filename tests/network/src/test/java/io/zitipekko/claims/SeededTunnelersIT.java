@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 @EnabledOnOs(OS.LINUX)
+@Tag("long")
 final class SeededTunnelersIT {
     static LongStream seeds() {
         return SeededRuns.seeds(1);

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 /** Opened and closed circuits leave nothing behind. {@code -Dziti.churn=100000} sets their number. */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 @Tag("slow")
+@Tag("long")
 final class ChurnIT {
     private static final int CIRCUITS = Integer.getInteger("ziti.churn", 2_000);
     private static final int AT_ONCE = 16;

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 @Tag("slow")
+@Tag("long")
 final class SlowReaderIT {
     private static final int NEIGHBOURS = 3;
     private static final int SOME = 8 << 20;

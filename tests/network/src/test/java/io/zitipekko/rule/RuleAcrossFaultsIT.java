@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
  * times.
  */
 @Tag("slow")
+@Tag("long")
 final class RuleAcrossFaultsIT {
     private static final int DISABLED_ROUTER = 2;
     private static final int DELETED_ROUTER = 3;

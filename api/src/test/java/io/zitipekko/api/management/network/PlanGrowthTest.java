@@ -47,6 +47,7 @@ class PlanGrowthTest {
     }
 
     @Test
+    @Tag("long")
     void tenTimesThePeopleAndServicesAreTenTimesTheWork() {
         // The first plans also load classes.
         work(1);

@@ -83,6 +83,7 @@ import org.junit.jupiter.api.Timeout;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("full")
+@Tag("long")
 final class PortalIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String PASSWORD = "approvals-secret";

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** An administrator sets up the company's name, webhooks and login, by keyboard. */
 @Tag("full")
+@Tag("long")
 final class SettingsPageIT extends AdministratorsBrowser {
     @Test
     @Order(1)

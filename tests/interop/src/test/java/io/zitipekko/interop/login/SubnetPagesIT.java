@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** The pages of a subnet, and the chores of the second month. */
 @Tag("full")
+@Tag("long")
 final class SubnetPagesIT extends AdministratorsBrowser {
     private String destination;
 

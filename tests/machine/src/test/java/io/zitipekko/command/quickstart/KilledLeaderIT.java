@@ -38,6 +38,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three controllers and a router as processes with real certificates. The leader is killed while changes are made. */
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
+@Tag("long")
 final class KilledLeaderIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final String USER = "admin";

@@ -13,10 +13,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A machine with a host, an idle client and a router loses its link, and nothing closes their channels. */
+@Tag("long")
 final class SilentHostIT {
     @TempDir
     Path folder;

@@ -23,10 +23,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The README's commands for a team. It needs a machine of its own, because the browser returns to a fixed port. */
+@Tag("long")
 final class SsoIT {
     @TempDir
     Path folder;

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -286,6 +287,7 @@ class NetworkFileIT {
      */
     @Test
     @Order(Integer.MAX_VALUE)
+    @Tag("nightly")
     void aLargeFileIsAppliedWholeAndSummarized() throws IOException {
         StringBuilder text = new StringBuilder("name: large\nidentities:\n");
         IntStream.range(0, 2500).forEach(i -> text.append("  user-%s: {roleAttributes: [many]}\n".formatted(i)));

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Controllers with {@code cluster.pekko.peers}, as processes. Nobody adds them. */
 @Tag("full")
+@Tag("long")
 class JoiningByItselfIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int CONTROLLERS = 3;

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** However the sample company stops, it does so quietly, and its keys are gone. */
 @Tag("slow")
 @Timeout(value = 7, unit = TimeUnit.MINUTES)
+@Tag("long")
 final class SampleCompanyStopIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The recipe of docs/guides/high-availability.md, for each server of a cluster in turn. */
 @Tag("slow")
+@Tag("long")
 final class ReplacedServersIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(120);

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Timeout(300)
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
+@Tag("long")
 class ClusterFaultsIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

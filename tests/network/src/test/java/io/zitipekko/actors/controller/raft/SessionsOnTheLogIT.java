@@ -40,6 +40,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Sessions of three controllers that share a real log. */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
+@Tag("long")
 class SessionsOnTheLogIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(6);
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -1042,6 +1042,7 @@ class RecordedHistoryTest {
     }
 
     @Test
+    @Tag("long")
     void aScanGetsABoundedNumberOfRecordsAndLeavesThoseOfOthers() {
         subnet();
         dial("own", "laptop", "\"dst_ip\":\"10.1.0.5\",\"dst_port\":\"443\"");
