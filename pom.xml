@@ -130,8 +130,8 @@
     <test.jvms>1</test.jvms>
     <skipTests>false</skipTests>
     <!-- Code that runs for seconds costs least with the first compiler alone, and with bytecode that is not verified again. The packages' checks verify it.
-         Without MetaspaceSize, loading classes causes full GCs, which pause whole networks. -->
-    <test.jvm.options>-Xms1g -Xmx1g -XX:MetaspaceSize=256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseTransparentHugePages -XX:-PrintWarnings -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djna.nosys=true --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.options>
+         Without MetaspaceSize and SweeperThreshold, loading and compiling classes causes full GCs, which pause whole networks for seconds on a busy machine. -->
+    <test.jvm.options>-Xms1g -Xmx1g -XX:MetaspaceSize=512m -XX:SweeperThreshold=100  -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseTransparentHugePages -XX:-PrintWarnings -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djna.nosys=true --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.options>
     <test.excluded>nightly,full,slow</test.excluded>
     <!-- Whether the console gets the tests' output too, besides target/test-logs. -->
     <test.echo>false</test.echo>
