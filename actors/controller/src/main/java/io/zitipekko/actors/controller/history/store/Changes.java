@@ -51,7 +51,7 @@ final class Changes {
     private static final Set<String> OWNERS = Set.of("identityId", "routerId", "personId");
     private static final int MAX_LIST_LENGTH = 4000;
 
-    /** The JVM builds a record's components anew at each call, and one large change reads a hundred thousand fields. */
+    /** The JVM does not cache a record's components, and one large change reads a hundred thousand fields. */
     private static final ClassValue<List<RecordComponent>> FIELDS = new ClassValue<>() {
         @Override
         protected List<RecordComponent> computeValue(Class<?> type) {
