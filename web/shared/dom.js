@@ -104,6 +104,6 @@ export function time(iso, exact) {
  * @param {string} text
  */
 export function label(text) {
-  const short = text.replace(/^(is|has) (?!lagged)/, '');
+  const short = text.replace(/^(is|has) /, '');
   return short.charAt(0).toUpperCase() + short.slice(1);
 }

@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The refusals that programs act on, although OpenZiti's protocols carry them only as text. Each phrase is on the wire, so it never changes. A sender
- * takes it from here, and a receiver asks here for the code.
+ * The refusals that programs act on. OpenZiti's protocols carry a refusal only as text, so a fixed phrase is its code on the wire (decision
+ * 0059). A sender takes the phrase from here, and a receiver asks here for the code. A quoted name never counts as a phrase.
  */
 public enum RefusalCode {
     /** Has the code of a denial, but says nothing about access. */
@@ -65,8 +65,12 @@ public enum RefusalCode {
 
     /** The first code whose phrase the text has outside its quoted names. */
     public static Optional<RefusalCode> of(String text) {
-        String words = QUOTED.matcher(text).replaceAll("''");
-        return Stream.of(values()).filter(code -> code.isIn(words)).findFirst();
+        String words = withoutNames(text);
+        return Stream.of(values()).filter(code -> code.isAmong(words)).findFirst();
+    }
+
+    private static String withoutNames(String text) {
+        return QUOTED.matcher(text).replaceAll("''");
     }
 
     public static boolean isNoHost(String text) {
@@ -78,15 +82,20 @@ public enum RefusalCode {
     }
 
     public boolean isIn(String text) {
-        return text.contains(phrase) || text.contains(ofOpenZiti);
+        return isAmong(withoutNames(text));
+    }
+
+    private boolean isAmong(String words) {
+        return words.contains(phrase) || words.contains(ofOpenZiti);
     }
 
     /** The value that follows the phrase, up to the next space. */
     public Optional<String> wordAfter(String text) {
-        int at = text.indexOf(phrase);
+        String words = withoutNames(text);
+        int at = words.indexOf(phrase);
         return at < 0
                 ? Optional.empty()
-                : Optional.of(text.substring(at + phrase.length()).split(" ", 2)[0]);
+                : Optional.of(words.substring(at + phrase.length()).split(" ", 2)[0]);
     }
 
     public boolean caused(Throwable failure) {

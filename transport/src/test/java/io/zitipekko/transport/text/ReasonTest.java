@@ -3,6 +3,7 @@ package io.zitipekko.transport.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.zitipekko.transport.control.OwnerLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +49,15 @@ class ReasonTest {
                 .isEmpty();
         assertThat(RefusalCode.of("service 'db' has no terminators for instanceId 'a'"))
                 .contains(RefusalCode.NO_TERMINATORS);
+    }
+
+    @Test
+    void aQuotedNameNeitherChangesARefusalNorChoosesItsAdvice() {
+        assertThat(RefusalCode.isNoHost("no policies provide access to 'db has no terminators'"))
+                .isFalse();
+        assertThat(OwnerLimit.in("'a is outside the machine's limits: it needs --allow-ssh root'"
+                        + " is outside the machine's limits: it needs --allow-target db:5432"))
+                .contains(OwnerLimit.TARGET);
     }
 
     /** Peers of earlier releases and of OpenZiti send and expect these. */
