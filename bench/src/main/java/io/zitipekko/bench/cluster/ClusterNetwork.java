@@ -9,8 +9,7 @@ import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.management.ManagementException;
 import io.zitipekko.node.NodeException;
-import io.zitipekko.node.agent.AgentFolder;
-import io.zitipekko.node.agent.AgentSocket;
+import io.zitipekko.node.agent.LocalController;
 import io.zitipekko.node.cluster.MemberCall;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.transport.address.FreePorts;
@@ -245,10 +244,10 @@ public final class ClusterNetwork implements AutoCloseable {
     }
 
     private JsonNode call(int controller, MemberCall call) {
-        return AgentSocket.call(agent(controller), call, CALL_TIMEOUT);
+        return agent(controller).call(call, CALL_TIMEOUT);
     }
 
-    private AgentFolder agent(int i) {
+    private LocalController agent(int i) {
         await(
                 NetworkHome.controllerName(i) + " responds",
                 START,
@@ -256,15 +255,15 @@ public final class ClusterNetwork implements AutoCloseable {
         return running(i).orElseThrow();
     }
 
-    private Optional<AgentFolder> running(int i) {
+    private Optional<LocalController> running(int i) {
         controllers[i].requireAlive();
-        return AgentFolder.running(controllers[i].pid());
+        return LocalController.running(controllers[i].pid());
     }
 
     /** The members as a controller sees them; empty when it does not answer. */
     Optional<JsonNode> members(int i) {
         try {
-            return running(i).map(agent -> AgentSocket.call(agent, new MemberCall.ListMembers(), SHORT_CALL));
+            return running(i).map(agent -> agent.call(new MemberCall.ListMembers(), SHORT_CALL));
         } catch (NodeException silent) {
             return Optional.empty();
         }

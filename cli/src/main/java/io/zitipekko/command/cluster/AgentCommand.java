@@ -5,8 +5,7 @@ import io.zitipekko.command.DurationOption;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.logging.SetLogLevelCommand;
 import io.zitipekko.node.FirstPassword;
-import io.zitipekko.node.agent.AgentFolder;
-import io.zitipekko.node.agent.AgentSocket;
+import io.zitipekko.node.agent.LocalController;
 import io.zitipekko.node.cluster.MemberCall;
 import io.zitipekko.terminal.Invocation;
 import java.time.Duration;
@@ -58,9 +57,12 @@ public final class AgentCommand {
         @Override
         public void run() {
             Duration limit = DurationOption.read("--timeout", timeout);
-            AgentFolder controller = AgentFolder.of(Optional.ofNullable(pid), Optional.ofNullable(id), sendsPassword());
-            prepare(call -> AgentSocket.call(controller, call, limit));
-            print(AgentSocket.call(controller, call(), limit));
+            LocalController controller = LocalController.find(Optional.ofNullable(pid), Optional.ofNullable(id));
+            if (sendsPassword()) {
+                controller.requireTrusted(pid != null);
+            }
+            prepare(call -> controller.call(call, limit));
+            print(controller.call(call(), limit));
         }
 
         /** May ask the controller before the call. */

@@ -6,8 +6,7 @@ import io.zitipekko.local.NetworkHome;
 import io.zitipekko.local.NetworkNodes;
 import io.zitipekko.management.ManagementException;
 import io.zitipekko.node.NodeException;
-import io.zitipekko.node.agent.AgentFolder;
-import io.zitipekko.node.agent.AgentSocket;
+import io.zitipekko.node.agent.LocalController;
 import io.zitipekko.node.cluster.MemberCall;
 import io.zitipekko.node.controller.ControllerInit;
 import io.zitipekko.transport.address.TransportAddress;
@@ -134,9 +133,9 @@ final class ClusteredNetwork implements AutoCloseable, NetworkNodes {
         NodeException last = new NodeException("no controller is running");
         for (int i = 0; i < home.controllers(); i++) {
             try {
-                Optional<AgentFolder> agent = running(i);
+                Optional<LocalController> agent = running(i);
                 if (agent.isPresent()) {
-                    return AgentSocket.call(agent.get(), new MemberCall.ListMembers(), CALL_TIMEOUT);
+                    return agent.get().call(new MemberCall.ListMembers(), CALL_TIMEOUT);
                 }
             } catch (NodeException e) {
                 last = e;
@@ -155,12 +154,12 @@ final class ClusteredNetwork implements AutoCloseable, NetworkNodes {
     }
 
     private JsonNode call(int controller, MemberCall call) {
-        return AgentSocket.call(agent(controller), call, CALL_TIMEOUT);
+        return agent(controller).call(call, CALL_TIMEOUT);
     }
 
     /** The socket of a controller's process, as soon as it has one. */
-    private AgentFolder agent(int controller) {
-        List<AgentFolder> found = new ArrayList<>();
+    private LocalController agent(int controller) {
+        List<LocalController> found = new ArrayList<>();
         await(NetworkHome.controllerName(controller) + " responds", () -> {
             running(controller).ifPresent(found::add);
             return !found.isEmpty();
@@ -168,8 +167,8 @@ final class ClusteredNetwork implements AutoCloseable, NetworkNodes {
         return found.getFirst();
     }
 
-    private Optional<AgentFolder> running(int controller) {
-        return AgentFolder.running(processes.pid(NetworkHome.controllerName(controller)));
+    private Optional<LocalController> running(int controller) {
+        return LocalController.running(processes.pid(NetworkHome.controllerName(controller)));
     }
 
     @Override

@@ -8,8 +8,7 @@ import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.management.ManagementException;
-import io.zitipekko.node.agent.AgentFolder;
-import io.zitipekko.node.agent.AgentSocket;
+import io.zitipekko.node.agent.LocalController;
 import io.zitipekko.node.cluster.MemberCall;
 import io.zitipekko.node.controller.ControllerInit;
 import io.zitipekko.transport.address.FreePorts;
@@ -19,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** Sets up the network of the {@link Training}, and kills its processes if one of them fails. The JVM archives nothing of this process. */
@@ -56,11 +54,10 @@ final class TrainingNetwork {
         Milestone.CONFIGURED.reach(home.apiAddress());
         long controller = processes.getFirst().pid();
         await("the controller", () -> Training.listens(home.controllerPort(0)));
-        await("its agent", () -> AgentFolder.running(controller).isPresent());
-        AgentSocket.call(
-                AgentFolder.running(controller).orElseThrow(),
-                new MemberCall.Initialize(Training.USER, password, ControllerInit.DEFAULT_NAME),
-                CALL_TIMEOUT);
+        await("its agent", () -> LocalController.running(controller).isPresent());
+        LocalController.running(controller)
+                .orElseThrow()
+                .call(new MemberCall.Initialize(Training.USER, password, ControllerInit.DEFAULT_NAME), CALL_TIMEOUT);
         LocalNetwork network = new LocalNetwork(home);
         await("a login", () -> logsIn(network));
         Milestone.INITIALIZED.reach(password);
@@ -157,13 +154,6 @@ final class TrainingNetwork {
     private void killUnlessDone() {
         if (!Milestone.VERIFIED.isReached()) {
             processes.forEach(ProcessHandle::destroyForcibly);
-            ProcessHandle controller = processes.getFirst();
-            controller
-                    .onExit()
-                    .completeOnTimeout(controller, 2, TimeUnit.SECONDS)
-                    .join();
-            // The search removes the folder that a killed controller has left.
-            var _ = AgentFolder.running(controller.pid());
         }
     }
 }

@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.agent.AgentAccess;
-import io.zitipekko.node.agent.AgentFolder;
 import io.zitipekko.node.agent.AgentSocket;
+import io.zitipekko.node.agent.LocalController;
 import io.zitipekko.node.agent.ProcessInfo;
-import io.zitipekko.node.agent.ProcessSocket;
 import io.zitipekko.node.cluster.MemberCalls;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,12 +46,9 @@ class AcceptedOptionsTest {
 
         assertThat(applied("--cliagent=false")).isEmpty();
 
-        assertThat(ProcessSocket.open(new ProcessInfo("controller", "no-agent", "v2.1.0"), calls))
-                .isEmpty();
-        AgentSocket agent = AgentSocket.open("no-agent", calls);
-        try (agent) {
-            assertThatThrownBy(() ->
-                            AgentFolder.of(Optional.of(ProcessHandle.current().pid()), Optional.of("no-agent"), false))
+        try (AgentSocket _ = AgentSocket.open(new ProcessInfo("controller", "no-agent", "v2.1.0"), calls)) {
+            assertThatThrownBy(() -> LocalController.find(
+                            Optional.of(ProcessHandle.current().pid()), Optional.of("no-agent")))
                     .isInstanceOf(NodeException.class);
         }
     }

@@ -10,6 +10,7 @@ import io.zitipekko.transport.channel.message.ContentTypes;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.text.GoDuration;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.SocketException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -52,6 +53,15 @@ final class AgentConnection implements AutoCloseable {
                 }
             }
             return answer.utf8String();
+        }
+    }
+
+    /** False for the socket that a killed process has left, too. */
+    static boolean isServed(Path socket) {
+        try (AgentConnection _ = open(socket, Duration.ZERO)) {
+            return true;
+        } catch (IOException refused) {
+            return false;
         }
     }
 
@@ -111,7 +121,7 @@ final class AgentConnection implements AutoCloseable {
             while (connection.read(part) == 0) {
                 long left = deadline - System.nanoTime();
                 if (left <= 0) {
-                    throw new IOException("no answer within " + GoDuration.text(timeout) + " (--timeout)");
+                    throw new InterruptedIOException("no answer within " + GoDuration.text(timeout) + " (--timeout)");
                 }
                 selector.select(_ -> {}, Math.max(1, left / 1_000_000));
             }

@@ -114,7 +114,8 @@ public final class AgentProcess {
                     + ": run this command as the node's user or as root, with the node's TMPDIR");
         }
         if (matching.size() > 1) {
-            throw new NodeException("several nodes run here: choose one with --app-type, --app-id or --pid (running: "
+            throw new NodeException("several nodes run here: choose one with "
+                    + (filter.type().isPresent() ? "" : "--app-type, ") + "--app-id or --pid (running: "
                     + names(matching) + ")");
         }
         return matching.getFirst();

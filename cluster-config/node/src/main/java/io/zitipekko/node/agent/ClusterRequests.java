@@ -82,7 +82,7 @@ final class ClusterRequests {
     }
 
     private JsonNode call(MemberCall call) {
-        return members.answer(call).toCompletableFuture().join();
+        return members.answerOpenZiti(call).toCompletableFuture().join();
     }
 
     private static String required(Message request, int header, String name) {

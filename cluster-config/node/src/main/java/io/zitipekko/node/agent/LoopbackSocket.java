@@ -56,7 +56,7 @@ final class LoopbackSocket {
                 requests.answer(request);
             }
         };
-        return ProcessSocket.serve(socket, file, ProcessSocket.OWNER_ONLY, admitted, longest, () -> {});
+        return ProcessSocket.serve(socket, file, ProcessSocket.OWNER_ONLY, admitted, longest);
     }
 
     private static String secret() {

@@ -10,6 +10,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
  * @param version version of the node
  */
 public record ProcessInfo(String type, String id, String version) {
+    public static final String CONTROLLER = "controller";
+
+    boolean isController() {
+        return type.equals(CONTROLLER);
+    }
+
     String json() {
         return JsonNodeFactory.instance
                 .objectNode()

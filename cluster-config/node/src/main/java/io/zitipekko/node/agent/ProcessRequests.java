@@ -1,5 +1,6 @@
 package io.zitipekko.node.agent;
 
+import io.zitipekko.node.cluster.CallLine;
 import io.zitipekko.node.cluster.MemberCalls;
 import io.zitipekko.node.logging.LogLevel;
 import io.zitipekko.node.logging.LogLevelSwitch;
@@ -31,12 +32,22 @@ record ProcessRequests(ProcessInfo info, MemberCalls members, Supplier<String> s
             case ProcessSocket.SET_LOG_LEVEL ->
                 write(request, setLogLevel(read(request, 1).get()) + "\n");
             case ProcessSocket.TUNNEL_STATUS -> write(request, status.get());
+            case ProcessSocket.MEMBER_CALL -> write(request, memberCall(request));
             case ProcessSocket.CHANNEL -> serve(request);
             // The newer request for capabilities has no other answer from a process that does not know it.
             case 0x16 -> {}
             default ->
                 write(request, "this process is not written in Go, and does not support request " + operation + "\n");
         }
+    }
+
+    private String memberCall(SocketChannel request) throws IOException {
+        int length = read(request, Integer.BYTES).getInt();
+        if (length < 0 || length > CallLine.MAX_LENGTH) {
+            throw new IOException("the call has " + length + " bytes (expected: at most " + CallLine.MAX_LENGTH + ")");
+        }
+        String line = StandardCharsets.UTF_8.decode(read(request, length)).toString();
+        return CallLine.answer(line, false, members).toCompletableFuture().join();
     }
 
     private static String setLogLevel(byte code) {
@@ -51,7 +62,7 @@ record ProcessRequests(ProcessInfo info, MemberCalls members, Supplier<String> s
 
     private void serve(SocketChannel request) throws IOException {
         byte wanted = read(request, 1).get();
-        byte own = info.type().equals("controller") ? ProcessSocket.CONTROLLER : ProcessSocket.ROUTER;
+        byte own = info.isController() ? ProcessSocket.CONTROLLER : ProcessSocket.ROUTER;
         if (wanted == ProcessSocket.ANY
                 || wanted == own && !info.type().equals(ProcessSocket.TUNNELER)
                 || wanted == ProcessSocket.ROUTER && RoutersOfProcess.isPresent()) {

@@ -1,10 +1,7 @@
 package io.zitipekko.node.agent;
 
-import io.zitipekko.node.NodeException;
-import io.zitipekko.node.cluster.MemberCalls;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.thread.Timers;
-import io.zitipekko.version.ProductVersion;
 import java.io.File;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -24,21 +21,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import jdk.net.ExtendedSocketOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers OpenZiti's command line ({@code ziti agent …}) and our {@link AgentProcess} on this machine. The socket's name has the process id, so each
- * process has one. Only the user of this process can open it, and the system's administrator; that of the
- * tunneler's unit also its group. Each request has a connection and a thread of its own.
+ * A local socket at which this process takes requests, such as those of {@code agent} commands. Its file's mode says who can open it.
+ * Each request has a connection and a thread of its own.
  */
 public final class ProcessSocket implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessSocket.class);
@@ -57,6 +50,8 @@ public final class ProcessSocket implements AutoCloseable {
 
     /** Asks a tunneler for its status as JSON. OpenZiti has no such request. */
     static final byte TUNNEL_STATUS = 0x70;
+    /** A call about a controller's cluster: four bytes with its length, and then its JSON. OpenZiti has no such request. */
+    static final byte MEMBER_CALL = 0x71;
 
     static final String TUNNELER = "tunneler";
     /** The runtime directory of the tunneler's unit. */
@@ -76,10 +71,6 @@ public final class ProcessSocket implements AutoCloseable {
     static final int MAX_REQUESTS = 64;
 
     private static final long ACCEPT_AGAIN_NANOS = 1_000_000_000;
-    /** A new member may take some minutes to get the whole log. */
-    private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(10);
-    /** Whether a node of this process has the socket. A process with several nodes answers for the first one. */
-    private static final AtomicBoolean TAKEN = new AtomicBoolean();
 
     private static final Duration KEEP_EVERY = Duration.ofHours(1);
     /** A controller that waits for its cluster has a socket, but no actor system yet. */
@@ -90,7 +81,7 @@ public final class ProcessSocket implements AutoCloseable {
     private final Requests requests;
     private final Duration longest;
     private final Timers.Timer keeping;
-    private final Runnable closed;
+
     private final Map<Optional<UserPrincipal>, Semaphore> places = new ConcurrentHashMap<>();
 
     /** Reads and answers the request of one connection. Blocks. */
@@ -99,79 +90,34 @@ public final class ProcessSocket implements AutoCloseable {
     }
 
     private ProcessSocket(
-            ServerSocketChannel socket,
-            Path file,
-            Set<PosixFilePermission> mode,
-            Requests requests,
-            Duration longest,
-            Runnable closed) {
+            ServerSocketChannel socket, Path file, Set<PosixFilePermission> mode, Requests requests, Duration longest) {
         this.socket = socket;
         this.file = file;
         this.requests = requests;
         this.longest = longest;
-        this.closed = closed;
+
         this.keeping = TIMERS.every(KEEP_EVERY, KEEP_EVERY, () -> keep(file, mode));
     }
 
     /** @param longest after this time a request loses its connection */
-    static ProcessSocket listen(
-            Path file, Set<PosixFilePermission> mode, Requests requests, Duration longest, Runnable closed)
+    static ProcessSocket listen(Path file, Set<PosixFilePermission> mode, Requests requests, Duration longest)
             throws IOException {
-        return serve(bind(file, mode), file, mode, requests, longest, closed);
+        return serve(bind(file, mode), file, mode, requests, longest);
     }
 
     /** @param file by which clients find the socket; it ends with it */
     static ProcessSocket serve(
-            ServerSocketChannel socket,
-            Path file,
-            Set<PosixFilePermission> mode,
-            Requests requests,
-            Duration longest,
-            Runnable closed) {
-        ProcessSocket opened = new ProcessSocket(socket, file, mode, requests, longest, closed);
+            ServerSocketChannel socket, Path file, Set<PosixFilePermission> mode, Requests requests, Duration longest) {
+        ProcessSocket opened = new ProcessSocket(socket, file, mode, requests, longest);
         // A process that is told to end does not wait for close().
         file.toFile().deleteOnExit();
         thread(opened::accept, "ziti-agent").start();
         return opened;
     }
 
-    /**
-     * Opens the socket. Its failure is no reason to end a node, so the log has it.
-     *
-     * @param members answers requests about the members of the cluster
-     * @return empty after a failure, and if another node of this process has the socket
-     */
-    public static Optional<ProcessSocket> open(ProcessInfo info, MemberCalls members) {
-        return open(info, members, () -> "this process is a " + info.type());
-    }
-
-    /** As {@link #open(ProcessInfo, MemberCalls)}, for a tunneler. */
-    public static Optional<ProcessSocket> ofTunneler(Supplier<String> status) {
-        return open(
-                new ProcessInfo(TUNNELER, "tunnel", ProductVersion.COMPATIBLE_WITH),
-                _ -> CompletableFuture.failedFuture(
-                        new NodeException("this process is a tunneler: cluster commands need a controller")),
-                status);
-    }
-
-    private static Optional<ProcessSocket> open(ProcessInfo info, MemberCalls members, Supplier<String> status) {
-        if (!AgentAccess.isAllowed() || !TAKEN.compareAndSet(false, true)) {
-            return Optional.empty();
-        }
-        Path folder = SERVICE_FOLDER.toString().equals(System.getenv("RUNTIME_DIRECTORY")) ? SERVICE_FOLDER : folder();
-        Path file = folder.resolve("gops-agent." + ProcessHandle.current().pid() + ".sock");
-        try {
-            return Optional.of(listen(
-                    file,
-                    file.startsWith(SERVICE_FOLDER) ? PosixFilePermissions.fromString("rwxrwx---") : OWNER_ONLY,
-                    new ProcessRequests(info, members, status)::answer,
-                    REQUEST_TIMEOUT,
-                    () -> TAKEN.set(false)));
-        } catch (IOException | UnsupportedOperationException e) {
-            TAKEN.set(false);
-            LOG.warn("'agent' commands will not find this process: {}: {}", file, Explanation.of(e));
-            return Optional.empty();
-        }
+    /** The socket for {@code agent} commands. OpenZiti's command line expects this name. */
+    static Path file(Path folder, long pid) {
+        return folder.resolve("gops-agent." + pid + ".sock");
     }
 
     /** Many systems delete temporary files that are ten days old. They spare sockets, but not those that were moved. */
@@ -292,8 +238,6 @@ public final class ProcessSocket implements AutoCloseable {
             Files.deleteIfExists(file);
         } catch (IOException e) {
             LOG.warn("{} cannot be removed: {}", file, Explanation.of(e));
-        } finally {
-            closed.run();
         }
     }
 }

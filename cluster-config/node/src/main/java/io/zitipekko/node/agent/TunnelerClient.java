@@ -19,6 +19,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -222,9 +223,21 @@ public final class TunnelerClient {
         if (!OperatingSystem.isLinux() || !Files.exists(folder)) {
             return Files.exists(folder);
         }
+        return Files.getOwner(folder, LinkOption.NOFOLLOW_LINKS).equals(user());
+    }
+
+    /** The user of this process, as the owner of files. */
+    static UserPrincipal user() throws IOException {
         Path process = Path.of("/proc/self");
-        return Files.getOwner(folder, LinkOption.NOFOLLOW_LINKS)
-                .equals(Files.exists(process) ? Files.getOwner(process) : AgentFolder.user());
+        if (Files.exists(process)) {
+            return Files.getOwner(process);
+        }
+        Path own = Files.createTempFile("ziti-user-", "");
+        try {
+            return Files.getOwner(own);
+        } finally {
+            Files.delete(own);
+        }
     }
 
     static String name() throws IOException {

@@ -89,8 +89,7 @@ public final class TunnelerSocket {
                     socket,
                     shared.isPresent() ? PosixFilePermissions.fromString("rwxrwxrwx") : ProcessSocket.OWNER_ONLY,
                     request -> answer(request, shared.isEmpty() ? Sender.SELF : sender(request, owner), responses),
-                    REQUEST_TIMEOUT,
-                    () -> {}));
+                    REQUEST_TIMEOUT));
         } catch (IOException | UnsupportedOperationException e) {
             LOG.warn("'status', 'explain' and 'connect' will not find this tunneler: {}", Explanation.of(e));
             return Optional.empty();

@@ -7,4 +7,9 @@ import java.util.concurrent.CompletionStage;
 @FunctionalInterface
 public interface MemberCalls {
     CompletionStage<JsonNode> answer(MemberCall call);
+
+    /** For OpenZiti's command line, whose scripts may expect another answer. */
+    default CompletionStage<JsonNode> answerOpenZiti(MemberCall call) {
+        return answer(call);
+    }
 }

@@ -19,7 +19,6 @@ import io.zitipekko.config.SettingsDigests;
 import io.zitipekko.gateway.publicname.PublicSite;
 import io.zitipekko.node.agent.AgentSocket;
 import io.zitipekko.node.agent.ProcessInfo;
-import io.zitipekko.node.agent.ProcessSocket;
 import io.zitipekko.node.cluster.MemberCalls;
 import io.zitipekko.node.cluster.MemberHello;
 import io.zitipekko.node.cluster.PreferredLeader;
@@ -238,13 +237,12 @@ public final class ControllerNode {
         return metrics;
     }
 
-    /** Opens the sockets for our {@code agent} commands and for OpenZiti's. */
+    /** Opens the socket for our {@code agent} commands and for OpenZiti's. */
     private ControllerNode answerCommands() {
         member.ifPresent(_ -> PreferredLeader.watch(
                 controller.system(), context().model(), context().cluster()));
         MemberCalls calls = member.isPresent() ? member.get() : new StandaloneMemberCalls(file, context());
-        parts.onStop(AgentSocket.open(file.settings().nodeId(), calls)::close);
-        openProcess(file, calls).ifPresent(process -> parts.onStop(process::close));
+        parts.onStop(openAgent(file, calls)::close);
         parts.onStop(events::controllerStops);
         if (Restores.awaitConfirmation(context().model().view())) {
             LOG.warn(
@@ -259,10 +257,10 @@ public final class ControllerNode {
     }
 
     /** @param calls answers calls about members */
-    static Optional<ProcessSocket> openProcess(ControllerConfig file, MemberCalls calls) {
-        return ProcessSocket.open(
+    static AgentSocket openAgent(ControllerConfig file, MemberCalls calls) {
+        return AgentSocket.open(
                 new ProcessInfo(
-                        "controller",
+                        ProcessInfo.CONTROLLER,
                         file.settings().nodeId(),
                         file.settings().version().version()),
                 calls);

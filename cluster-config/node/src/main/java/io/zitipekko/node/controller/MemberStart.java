@@ -13,7 +13,6 @@ import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.agent.AgentSocket;
-import io.zitipekko.node.agent.ProcessSocket;
 import io.zitipekko.node.cluster.MemberCall;
 import io.zitipekko.node.cluster.MemberCalls;
 import io.zitipekko.node.cluster.MemberEndpoint;
@@ -177,11 +176,9 @@ final class MemberStart implements MemberCalls {
      * @param request closed when the model is ready
      */
     private CompletionStage<ControllerNode> run(CompletionStage<Void> opened, AutoCloseable request) {
-        AgentSocket agent = AgentSocket.open(self.id(), this);
-        Optional<ProcessSocket> process = ControllerNode.openProcess(file, this::answerOpenZiti);
+        AgentSocket agent = ControllerNode.openAgent(file, this);
         return system.handle((controller, failure) -> {
                     agent.close();
-                    process.ifPresent(ProcessSocket::close);
                     close(request);
                     return opened.thenCompose(_ ->
                                     doors.map(StartupListeners::close).orElse(CompletableFuture.completedFuture(null)))
@@ -285,7 +282,8 @@ final class MemberStart implements MemberCalls {
     }
 
     /** Answers OpenZiti's commands. Its set-up scripts begin a network once the list of members is there and empty. */
-    private CompletionStage<JsonNode> answerOpenZiti(MemberCall call) {
+    @Override
+    public CompletionStage<JsonNode> answerOpenZiti(MemberCall call) {
         return call instanceof MemberCall.ListMembers && !hasBegun()
                 ? CompletableFuture.completedFuture(JsonNodeFactory.instance.arrayNode())
                 : answer(call);

@@ -6,8 +6,8 @@ import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.config.EndpointsFile;
 import io.zitipekko.node.LocalSystem;
 import io.zitipekko.node.NodeException;
+import io.zitipekko.node.agent.AgentSocket;
 import io.zitipekko.node.agent.ProcessInfo;
-import io.zitipekko.node.agent.ProcessSocket;
 import io.zitipekko.node.agent.RouterAgent;
 import io.zitipekko.node.logging.ModelNames;
 import io.zitipekko.node.trace.TracedSystem;
@@ -134,11 +134,11 @@ public final class RouterNode {
 
     /** Lets OpenZiti's command line find this process. */
     private static void answerAgents(RouterSettings settings, ActorSystem<?> system) {
-        ProcessSocket.open(
-                        new ProcessInfo("router", settings.id().value(), ProductVersion.COMPATIBLE_WITH),
-                        _ -> CompletableFuture.failedFuture(
-                                new NodeException("this process is a router: cluster commands need a controller")))
-                .ifPresent(socket -> system.getWhenTerminated().whenComplete((_, _) -> socket.close()));
+        AgentSocket socket = AgentSocket.open(
+                new ProcessInfo("router", settings.id().value(), ProductVersion.COMPATIBLE_WITH),
+                _ -> CompletableFuture.failedFuture(
+                        new NodeException("this process is a router: cluster commands need a controller")));
+        system.getWhenTerminated().whenComplete((_, _) -> socket.close());
     }
 
     public RouterGuardian.Running running() {

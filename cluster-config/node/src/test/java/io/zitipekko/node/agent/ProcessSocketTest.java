@@ -52,12 +52,11 @@ class ProcessSocketTest {
             .resolve("gops-agent." + ProcessHandle.current().pid() + ".sock");
 
     private final List<MemberCall> calls = new CopyOnWriteArrayList<>();
-    private ProcessSocket socket;
+    private AgentSocket socket;
 
     @BeforeEach
     void open() {
-        socket = ProcessSocket.open(new ProcessInfo("controller", "ctrl1", "v2.1.0"), this::answer)
-                .orElseThrow();
+        socket = AgentSocket.open(new ProcessInfo("controller", "ctrl1", "v2.1.0"), this::answer);
     }
 
     @AfterEach
@@ -247,8 +246,7 @@ class ProcessSocketTest {
     @Test
     void aRouterSaysThatItDoesNotKnowACommandForRouters() throws Exception {
         socket.close();
-        socket = ProcessSocket.open(new ProcessInfo("router", "r1", "v2.1.0"), this::answer)
-                .orElseThrow();
+        socket = AgentSocket.open(new ProcessInfo("router", "r1", "v2.1.0"), this::answer);
 
         assertThat(ask(ProcessSocket.ROUTER, Message.of(10070, Headers.EMPTY, ""))
                         .bodyText())

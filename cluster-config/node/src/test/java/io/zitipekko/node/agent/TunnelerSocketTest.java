@@ -38,8 +38,7 @@ final class TunnelerSocketTest {
                         request,
                         TunnelerSocket.Sender.SELF,
                         (text, _) -> text.equals("web") ? "other" : "{\"error\":\"none\"}"),
-                Duration.ofSeconds(30),
-                () -> {});
+                Duration.ofSeconds(30));
         try {
             assertThat(TunnelerClient.askAll("db")).hasSize(2);
             assertThat(TunnelerClient.ask("db")).contains("own");
@@ -63,8 +62,7 @@ final class TunnelerSocketTest {
                 file,
                 ProcessSocket.OWNER_ONLY,
                 request -> ProcessSocket.write(request, ProcessRequests.read(request, 1)),
-                Duration.ofSeconds(30),
-                () -> {});
+                Duration.ofSeconds(30));
         try {
             while (idle.size() < 20) {
                 idle.add(SocketChannel.open(UnixDomainSocketAddress.of(file)));

@@ -7,8 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
-import io.zitipekko.node.agent.AgentFolder;
-import io.zitipekko.node.agent.AgentSocket;
+import io.zitipekko.node.agent.LocalController;
 import io.zitipekko.node.cluster.MemberCall;
 import io.zitipekko.transport.address.FreePorts;
 import java.nio.file.Path;
@@ -30,12 +29,11 @@ class StandaloneMemberCallsTest {
         home.prepare();
         try (LocalNetwork network = new LocalNetwork(home)) {
             network.startController();
-            AgentFolder lone = AgentFolder.of(
+            LocalController lone = LocalController.find(
                     Optional.of(ProcessHandle.current().pid()),
                     Optional.of(ControllerConfigReader.read(home.controllerFile())
                             .settings()
-                            .nodeId()),
-                    true);
+                            .nodeId()));
 
             JsonNode members = answer(lone, new MemberCall.ListMembers());
             assertThat(members).hasSize(1);
@@ -52,7 +50,7 @@ class StandaloneMemberCallsTest {
         }
     }
 
-    private static JsonNode answer(AgentFolder lone, MemberCall call) {
-        return AgentSocket.call(lone, call, Duration.ofMinutes(1));
+    private static JsonNode answer(LocalController lone, MemberCall call) {
+        return lone.call(call, Duration.ofMinutes(1));
     }
 }

@@ -5,7 +5,7 @@ import io.zitipekko.actors.tunneler.intercept.Interception;
 import io.zitipekko.actors.tunneler.socks.LocalProxy;
 import io.zitipekko.actors.tunneler.status.MachineProblems;
 import io.zitipekko.bodies.json.Bodies;
-import io.zitipekko.node.agent.ProcessSocket;
+import io.zitipekko.node.agent.AgentSocket;
 import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.terminal.Foreground;
 import io.zitipekko.tunneler.protocol.TunnelerStatus;
@@ -36,8 +36,8 @@ public final class StatusSocket {
 
     public static StatusSocket open(ActorSystem<?> system, Engine engine, Supplier<List<TunnelerStatus.Paths>> paths) {
         StatusSocket status = new StatusSocket(engine, paths);
-        ProcessSocket.ofTunneler(() -> JsonText.of(Bodies.json(status.now())))
-                .ifPresent(socket -> system.getWhenTerminated().whenComplete((_, _) -> socket.close()));
+        AgentSocket socket = AgentSocket.ofTunneler(() -> JsonText.of(Bodies.json(status.now())));
+        system.getWhenTerminated().whenComplete((_, _) -> socket.close());
         return status;
     }
 

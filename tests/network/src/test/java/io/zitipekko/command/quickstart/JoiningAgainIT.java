@@ -10,8 +10,7 @@ import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.node.NodeException;
-import io.zitipekko.node.agent.AgentFolder;
-import io.zitipekko.node.agent.AgentSocket;
+import io.zitipekko.node.agent.LocalController;
 import io.zitipekko.node.cluster.MemberCall;
 import io.zitipekko.node.cluster.MemberEndpoint;
 import io.zitipekko.node.cluster.MemberHello;
@@ -71,8 +70,8 @@ class JoiningAgainIT {
             processes.start(NEW, "controller", "run", home.controllerFile(1).toString());
             Awaitility.await()
                     .atMost(PATIENCE)
-                    .until(() -> AgentFolder.running(processes.pid(NEW)).isPresent());
-            AgentFolder agent = AgentFolder.running(processes.pid(NEW)).orElseThrow();
+                    .until(() -> LocalController.running(processes.pid(NEW)).isPresent());
+            LocalController agent = LocalController.running(processes.pid(NEW)).orElseThrow();
             MemberCall join = new MemberCall.Add(
                     TransportAddress.tls("localhost", home.controllerPort(0)).toString(), true);
 
@@ -84,8 +83,7 @@ class JoiningAgainIT {
                     .hasMessageContaining("'" + NEW + "' is not initialized yet");
 
             for (int i = 1; i <= 2; i++) {
-                assertThatThrownBy(() -> AgentSocket.call(agent, join, PATIENCE))
-                        .hasMessageContaining("nobody leads");
+                assertThatThrownBy(() -> agent.call(join, PATIENCE)).hasMessageContaining("nobody leads");
                 assertThat(attempts).hasValue(i);
             }
         } finally {

@@ -8,8 +8,7 @@ import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
-import io.zitipekko.node.agent.AgentFolder;
-import io.zitipekko.node.agent.AgentSocket;
+import io.zitipekko.node.agent.LocalController;
 import io.zitipekko.node.cluster.MemberCall;
 import io.zitipekko.node.controller.ControllerInit;
 import io.zitipekko.overlay.Jvm;
@@ -79,7 +78,8 @@ class JoiningByItselfIT {
         String name = NetworkHome.controllerName(controller);
         Awaitility.await(name + " answers")
                 .atMost(PATIENCE)
-                .until(() -> AgentFolder.running(network.processes().pid(name)).isPresent());
+                .until(() ->
+                        LocalController.running(network.processes().pid(name)).isPresent());
     }
 
     private void awaitMembers(String... connected) {
@@ -106,10 +106,11 @@ class JoiningByItselfIT {
         }
     }
 
-    /** A controller has another socket when it has joined. */
+    /** A controller opens its socket anew when it has joined. */
     private JsonNode membersAt(String name) {
-        AgentFolder agent = AgentFolder.running(network.processes().pid(name)).orElseThrow();
-        return AgentSocket.call(agent, new MemberCall.ListMembers(), PATIENCE);
+        LocalController agent =
+                LocalController.running(network.processes().pid(name)).orElseThrow();
+        return agent.call(new MemberCall.ListMembers(), PATIENCE);
     }
 
     private void emptyData(int controller) throws IOException {
