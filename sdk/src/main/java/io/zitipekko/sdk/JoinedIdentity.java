@@ -53,12 +53,8 @@ final class JoinedIdentity {
     }
 
     private CompletionStage<OverlayAccess> logIn(ClassicActorSystemProvider system, ZitiIdentityFile first) {
-        return OverlayAccess.renewing(
-                        system,
-                        first,
-                        options.withRenewal(join.isRenewable()),
-                        new HandedIdentity(first, this::onRenewed),
-                        new KnownRetirements())
+        return new OverlayLogin(system, options.withRenewal(join.isRenewable()))
+                .withRenewal(first, new HandedIdentity(first, this::onRenewed), new KnownRetirements())
                 .thenApply(access -> {
                     access.afterLogout(this::leave);
                     if (!join.isRenewable()) {
@@ -112,13 +108,13 @@ final class JoinedIdentity {
         if (left) {
             var _ = leave();
         } else {
-            access.use(OverlayAccess.loaded(fresh, options));
+            access.use(OverlayLogin.load(fresh, options));
             schedule(access, timeLeft(fresh).dividedBy(2));
         }
     }
 
     private Duration timeLeft(ZitiIdentityFile file) {
-        Identity identity = OverlayAccess.loaded(file, options);
+        Identity identity = OverlayLogin.load(file, options);
         return Duration.between(
                 options.clock().instant(),
                 identity.clientChain().getFirst().getNotAfter().toInstant());

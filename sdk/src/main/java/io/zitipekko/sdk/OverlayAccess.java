@@ -1,7 +1,6 @@
 package io.zitipekko.sdk;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.auth.Credentials;
 import io.zitipekko.sdk.auth.EdgeRouterDetail;
@@ -42,11 +41,9 @@ import io.zitipekko.sdk.watch.Watches;
 import io.zitipekko.transport.container.Redeployment;
 import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.Identity;
-import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.KnownRetirements;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.library.Libraries;
-import io.zitipekko.transport.pkcs11.Pkcs11Exception;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.ConnectionFailure;
@@ -55,9 +52,7 @@ import io.zitipekko.transport.thread.Timers;
 import io.zitipekko.transport.tls.SslContexts;
 import io.zitipekko.transport.verified.HostingEnd;
 import io.zitipekko.transport.verified.LocalEnd;
-import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -72,12 +67,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -85,7 +78,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One login to a real network: wires the parts that keep it alive, dial and host. Thread-safe. */
+/**
+ * A context's access to a real network. It creates the parts that do the work, connects them with each other, and closes them. The state
+ * is theirs: {@link SessionKeeper} has the login, {@link EdgeChannels} the connections to routers, and {@link ServiceCatalog} the services.
+ * This class itself keeps only the bindings, to unbind them when it closes. {@link OverlayLogin} creates it. Thread-safe.
+ */
 final class OverlayAccess implements NetworkAccess {
     private static final Logger LOG = LoggerFactory.getLogger(OverlayAccess.class);
 
@@ -97,7 +94,7 @@ final class OverlayAccess implements NetworkAccess {
     private final PostureReporter posture;
     private final Dialer dialer;
     private final GatewayDialer gateways;
-    private final HostingEnd dialers;
+    private final HostingEnd dialerVerifier;
     private final Callers callers;
     private final Watches watches;
     private final ControllerClient client;
@@ -105,18 +102,21 @@ final class OverlayAccess implements NetworkAccess {
     private final ControllerDiscovery discovery;
     private final Set<ServiceBinding> hosted = ConcurrentHashMap.newKeySet();
     private final KnownRetirements retirements;
-    private final Runnable unfollow;
+    private final Runnable stopWatchingRetirements;
+    /** Null unless {@link #startRenewal} was called. */
     private volatile @Nullable IdentityRenewal renewal;
+
     private volatile Supplier<CompletionStage<?>> afterLogout = () -> CompletableFuture.completedStage(null);
 
-    private OverlayAccess(
+    /** @param onControllers gets the controllers' addresses when they have changed */
+    OverlayAccess(
             ActorSystem system,
             ZitiIdentityFile file,
             Credentials credentials,
             TrustAnchors anchors,
             ZitiOptions options,
-            Consumer<List<URI>> controllers,
-            boolean ofThisMachine) {
+            Consumer<List<URI>> onControllers,
+            boolean reportsPosture) {
         Redeployment.keepWhile(system);
         this.controllerCheck = file.controllerCheck();
         SSLContext tls = credentials instanceof Credentials.Certificate certificate
@@ -136,7 +136,7 @@ final class OverlayAccess implements NetworkAccess {
                 EdgeChannels.TIMER,
                 system.dispatcher(),
                 () -> ThreadLocalRandom.current().nextLong());
-        this.discovery = new ControllerDiscovery(system, client, channels, returning, controllers);
+        this.discovery = new ControllerDiscovery(system, client, channels, returning, onControllers);
         channels.onControllers(discovery::named);
         TimedCodes codes = new TimedCodes(options.login().codes(), options.clock());
         this.keeper = new SessionKeeper(
@@ -146,30 +146,30 @@ final class OverlayAccess implements NetworkAccess {
                 file.configTypes(),
                 anchors,
                 options.withLogin(options.login().withCodes(codes)),
-                new Session());
+                new SessionForwarder());
         this.catalog = new ServiceCatalog(client, keeper, options.clock(), channels.peers()::routers);
         this.posture = new PostureReporter(system, client, keeper, codes, options.clock());
         LocalEnd local = PeerQueries.localEnd(system, client, keeper);
-        this.dialer = new Dialer(keeper, catalog, channels, ofThisMachine ? posture : Posture.SILENT, local);
+        this.dialer = new Dialer(keeper, catalog, channels, reportsPosture ? posture : Posture.SILENT, local);
         this.gateways = new GatewayDialer(system, client, controllerCheck, keeper, catalog, posture);
-        this.dialers = new HostingEnd(local);
-        // A refused lookup of roles does not end the login, whose listeners may still work.
+        this.dialerVerifier = new HostingEnd(local);
+        // Not keeper.authenticated: a 401 for a lookup of roles must not end the login, whose listeners may still work.
         this.callers = new Callers(
                 Timers.of(system),
                 (path, body) -> keeper.session().thenCompose(now -> client.post("/" + path, body, now.token())));
         this.watches = new Watches(system, keeper, catalog, channels, returning);
-        channels.listen(new Paths());
+        channels.listen(new OutageRecovery());
         channels.peers().controllers(client.controllers());
         this.retirements = anchors.retirements();
         client.follow(retirements);
-        this.unfollow = retirements.onChange(() -> {
+        this.stopWatchingRetirements = retirements.onChange(() -> {
             client.reconnect();
             keeper.checkCertificate();
         });
     }
 
     /** Passes new sessions and tokens to the other parts of this context. */
-    private final class Session implements SessionListener {
+    private final class SessionForwarder implements SessionListener {
         @Override
         public void onNewSession(ApiSession session) {
             catalog.forgetAll();
@@ -189,14 +189,15 @@ final class OverlayAccess implements NetworkAccess {
         }
     }
 
-    private final class Paths implements PathListener {
+    /** Catches up after an outage: repeats the requests that it has swallowed, and looks for other routers. */
+    private final class OutageRecovery implements PathListener {
         @Override
         public void onPathBack(boolean busy) {
             if (!busy) {
                 client.repeatUnanswered();
             }
             if (keeper.refusal().isEmpty()) {
-                // The token may have expired meanwhile.
+                // Renews the token, which may have expired during the outage.
                 keeper.session();
             }
         }
@@ -212,88 +213,60 @@ final class OverlayAccess implements NetworkAccess {
         }
     }
 
-    static CompletionStage<OverlayAccess> connect(
-            ClassicActorSystemProvider system, ZitiIdentityFile identity, ZitiOptions options) {
-        return withCertificate(system, identity, options, loaded(identity, options), _ -> {})
-                .started();
-    }
-
-    static CompletionStage<OverlayAccess> connect(
-            ClassicActorSystemProvider system, Path identityFile, ZitiOptions options) throws IOException {
-        StoredIdentity stored = new StoredIdentity(identityFile);
-        ZitiIdentityFile identity = ZitiIdentityFile.read(identityFile);
-        if (identity.identityConfig().isEmpty()) {
-            return connect(system, identity, options);
-        }
-        KnownRetirements retired = StoredIdentity.retirements(identityFile);
-        Optional<ZitiIdentityFile> waiting = stored.waiting();
-        CompletionStage<OverlayAccess> connected;
-        try {
-            connected = renewing(system, identity, options, stored, retired);
-        } catch (InvalidIdentityException incomplete) {
-            // The last process may have ended after it had replaced only one of two files.
-            return adopting(system, waiting.orElseThrow(() -> incomplete), options, stored, retired);
-        }
-        return connected.exceptionallyCompose(failure -> {
-            // The last process may have ended after the controller confirmed a renewed certificate and before the
-            // certificate was stored. So log in with the waiting certificate.
-            boolean refused =
-                    ZitiException.unwrapped(failure).getCause() instanceof ApiException api && api.isUnauthorized();
-            return !refused || waiting.isEmpty()
-                    ? CompletableFuture.failedStage(failure)
-                    : adopting(system, waiting.get(), options, stored, retired);
+    /** The first login. If it fails, this access is closed, unless the options say to keep trying and a retry may help. */
+    CompletionStage<OverlayAccess> logIn() {
+        long deadline = System.nanoTime() + TimeUnit.NANOSECONDS.convert(options.httpTimeout());
+        return firstSession(new Backoff(Urgency.IN_USE.whenBusy()), deadline).handle((_, failure) -> {
+            if (failure == null) {
+                return this;
+            }
+            Throwable cause = ZitiException.unwrapped(failure);
+            if (options.keepsTrying() && !OverlayLogin.isPermanent(cause)) {
+                LOG.warn("not logged in yet: {}", Explanation.of(failure));
+                return this;
+            }
+            stopWatchingRetirements.run();
+            channels.close();
+            keeper.close();
+            client.releaseConnections();
+            throw cause instanceof LoginException refused
+                    ? refused
+                    : new ZitiException(
+                            "login failed: " + Libraries.explain(cause).orElseGet(() -> Cause.text(cause)), cause);
         });
     }
 
-    private static CompletionStage<OverlayAccess> adopting(
-            ClassicActorSystemProvider system,
-            ZitiIdentityFile waiting,
-            ZitiOptions options,
-            StoredIdentity stored,
-            KnownRetirements retired) {
-        return renewing(system, waiting, options, stored, retired).thenApply(ziti -> {
-            if (!options.renewal()) {
-                return ziti;
-            }
-            try {
-                stored.adopt();
-            } catch (IOException e) {
-                // The login works, and the certificate still waits beside the file for the next start.
-                LOG.warn("the renewed certificate cannot be stored: {}", Explanation.of(e));
-            }
-            return ziti;
+    /** A busy controller turns handshakes away. That should delay an application's start, and not fail it. */
+    private CompletionStage<ApiSession> firstSession(Backoff pauses, long deadline) {
+        return keeper.session().exceptionallyCompose(failure -> {
+            Duration pause = pauses.next();
+            boolean waits = ConnectionFailure.of(failure) == ConnectionFailure.BUSY
+                    && !options.keepsTrying()
+                    && pause.toNanos() < deadline - System.nanoTime();
+            return waits
+                    ? Timers.of(system).pause(pause).thenCompose(_ -> firstSession(pauses, deadline))
+                    : CompletableFuture.failedStage(failure);
         });
     }
 
-    static CompletionStage<OverlayAccess> renewing(
-            ClassicActorSystemProvider system,
-            ZitiIdentityFile identity,
-            ZitiOptions options,
-            RenewedCertificates store,
-            KnownRetirements retired) {
-        Identity loaded = loaded(identity, options).withRetirements(retired);
-        // Without renewals the file belongs to somebody else, so nothing in it changes.
-        OverlayAccess ziti =
-                withCertificate(system, identity, options, loaded, options.renewal() ? store::useControllers : _ -> {});
-        return ziti.started().thenApply(started -> {
-            if (!options.renewal()) {
-                return started;
-            }
-            ziti.recordControllerIds(identity, store);
-            ziti.renewal = new IdentityRenewal(
-                    ziti.system,
-                    loaded,
-                    ziti.client,
-                    ziti.keeper,
-                    store,
-                    other -> new ControllerClient(
-                            identity.controllers(),
-                            ziti.tls(other.withRetirements(ziti.retirements)),
-                            options.httpTimeout()),
-                    ziti::use,
-                    options.clock());
-            return started;
-        });
+    /** Takes sessions from this source instead of logging in. Call it before {@link #logIn}. */
+    void borrowSessions(Supplier<CompletionStage<ApiSession>> sessions) {
+        keeper.borrow(sessions);
+    }
+
+    /** From now on, renews the certificate before it expires, and saves the new one in {@code store}. May block. */
+    void startRenewal(ZitiIdentityFile file, Identity current, RenewedCertificates store) {
+        recordControllerIds(file, store);
+        renewal = new IdentityRenewal(
+                system,
+                current,
+                client,
+                keeper,
+                store,
+                renewed -> new ControllerClient(
+                        file.controllers(), tls(renewed.withRetirements(retirements)), options.httpTimeout()),
+                this::use,
+                options.clock());
     }
 
     /** New connections use this certificate, which may be that of another identity. Open ones go on. */
@@ -318,120 +291,6 @@ final class OverlayAccess implements NetworkAccess {
         if (controllerCheck.requiresId() && !Objects.equals(loaded.ca(), RenewedCas.withControllerIds(loaded.ca()))) {
             store.recordControllerIds();
         }
-    }
-
-    static Identity loaded(ZitiIdentityFile identity, ZitiOptions options) {
-        return Identity.load(identity.identityConfig()
-                        .orElseThrow(() -> new IllegalArgumentException(
-                                "the identity has no certificate (expected: a certificate, or other"
-                                        + " credentials to log in with)")))
-                .withClock(options.clock());
-    }
-
-    private static OverlayAccess withCertificate(
-            ClassicActorSystemProvider system,
-            ZitiIdentityFile identity,
-            ZitiOptions options,
-            Identity loaded,
-            Consumer<List<URI>> controllers) {
-        return new OverlayAccess(
-                system.classicSystem(),
-                identity,
-                new Credentials.Certificate(loaded),
-                loaded.anchors(),
-                options,
-                controllers,
-                true);
-    }
-
-    /** See {@link TunnelerView#connectForBrowser}. */
-    static CompletionStage<OverlayAccess> connectForBrowser(
-            ClassicActorSystemProvider system, ZitiIdentityFile identity, ZitiOptions options) {
-        return ofGateway(system, identity, loaded(identity, options), options).started();
-    }
-
-    /** See {@link TunnelerView#connectForDevice}. */
-    static CompletionStage<OverlayAccess> connectForDevice(
-            ClassicActorSystemProvider system,
-            ZitiIdentityFile network,
-            Supplier<CompletionStage<ApiSession>> sessions,
-            ZitiOptions options) {
-        return sessions.get().thenCompose(first -> {
-            OverlayAccess context = ofGateway(system, network, first.routerIdentity(), options);
-            context.keeper.borrow(sessions);
-            return context.started();
-        });
-    }
-
-    private static OverlayAccess ofGateway(
-            ClassicActorSystemProvider system, ZitiIdentityFile network, Identity own, ZitiOptions options) {
-        return new OverlayAccess(
-                system.classicSystem(),
-                network,
-                new Credentials.Certificate(own),
-                own.anchors(),
-                options,
-                _ -> {},
-                false);
-    }
-
-    static CompletionStage<OverlayAccess> connect(
-            ClassicActorSystemProvider system,
-            ZitiIdentityFile identity,
-            Credentials given,
-            ZitiOptions options,
-            KnownRetirements retired) {
-        Credentials credentials = given instanceof Credentials.Certificate own
-                ? new Credentials.Certificate(own.identity().withRetirements(retired))
-                : given;
-        TrustAnchors anchors = credentials instanceof Credentials.Certificate certificate
-                ? certificate.identity().anchors()
-                : identity.trust().with(retired);
-        return new OverlayAccess(system.classicSystem(), identity, credentials, anchors, options, _ -> {}, true)
-                .started();
-    }
-
-    /** Whether a login that has failed for this reason would fail again. */
-    static boolean isLasting(Throwable cause) {
-        return cause instanceof LoginException
-                || cause instanceof IllegalArgumentException
-                || Pkcs11Exception.isOfLogin(cause)
-                || Libraries.isConflict(cause)
-                || Stream.of(cause, cause.getCause())
-                        .anyMatch(each -> each instanceof ApiException refusal && !refusal.isUnableToServe());
-    }
-
-    /** A busy controller turns handshakes away, which should cost an application a wait and not its start. */
-    private CompletionStage<ApiSession> firstSession(Backoff pauses, long deadline) {
-        return keeper.session().exceptionallyCompose(failure -> {
-            Duration pause = pauses.next();
-            boolean waits = ConnectionFailure.of(failure) == ConnectionFailure.BUSY
-                    && !options.keepsTrying()
-                    && pause.toNanos() < deadline - System.nanoTime();
-            return waits
-                    ? Timers.of(system).pause(pause).thenCompose(_ -> firstSession(pauses, deadline))
-                    : CompletableFuture.failedStage(failure);
-        });
-    }
-
-    private CompletionStage<OverlayAccess> started() {
-        long deadline = System.nanoTime() + TimeUnit.NANOSECONDS.convert(options.httpTimeout());
-        return firstSession(new Backoff(Urgency.IN_USE.whenBusy()), deadline).handle((_, failure) -> {
-            if (failure != null && options.keepsTrying() && !isLasting(ZitiException.unwrapped(failure))) {
-                LOG.warn("not logged in yet: {}", Explanation.of(failure));
-            } else if (failure != null) {
-                unfollow.run();
-                channels.close();
-                keeper.close();
-                client.releaseConnections();
-                Throwable cause = ZitiException.unwrapped(failure);
-                throw cause instanceof LoginException refused
-                        ? refused
-                        : new ZitiException(
-                                "login failed: " + Libraries.explain(cause).orElseGet(() -> Cause.text(cause)), cause);
-            }
-            return this;
-        });
     }
 
     @Override
@@ -539,12 +398,13 @@ final class OverlayAccess implements NetworkAccess {
 
     private IncomingConnections incoming(String service, BindOptions bindOptions, Optional<Callers> lookup) {
         return new IncomingConnections(
-                system, options, keeper, catalog, channels, service, bindOptions, posture, dialers, lookup);
+                system, options, keeper, catalog, channels, service, bindOptions, posture, dialerVerifier, lookup);
     }
 
     private void remember(ServiceBinding binding) {
         hosted.add(binding);
         binding.whenUnbound().whenComplete((_, _) -> hosted.remove(binding));
+        // close() may have missed this binding.
         if (channels.isClosed()) {
             binding.unbind();
         }
@@ -561,11 +421,11 @@ final class OverlayAccess implements NetworkAccess {
         if (running != null) {
             running.close();
         }
-        unfollow.run();
+        stopWatchingRetirements.run();
         posture.close();
         watches.close();
         callers.close();
-        // Routers would send further clients during the wait, and these would lose their connections at its end.
+        // Unbind first. Otherwise routers would send new clients while the channels drain, only to have them cut off.
         List.copyOf(hosted).forEach(ServiceBinding::unbind);
         return channels.close()
                 .thenCompose(_ -> keeper.close())

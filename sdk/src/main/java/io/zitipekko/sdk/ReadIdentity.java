@@ -42,11 +42,10 @@ public final class ReadIdentity {
     /** @param credentials empty for the file's certificate */
     public CompletionStage<ZitiContext> connect(
             ClassicActorSystemProvider system, Optional<Credentials> credentials, ZitiOptions options) {
-        return OverlayAccess.connect(
-                        system,
+        return new OverlayLogin(system, options)
+                .withCredentials(
                         file,
-                        credentials.orElseGet(() -> new Credentials.Certificate(OverlayAccess.loaded(file, options))),
-                        options,
+                        credentials.orElseGet(() -> new Credentials.Certificate(OverlayLogin.load(file, options))),
                         retired)
                 .thenApply(ZitiContext::new);
     }

@@ -66,7 +66,7 @@ public final class TunnelerView {
     /** A context whose dials report no posture, because this machine is not the person's. */
     public static CompletionStage<ZitiContext> connectForBrowser(
             ClassicActorSystemProvider system, ZitiIdentityFile identity, ZitiOptions options) {
-        return OverlayAccess.connectForBrowser(system, identity, options).thenApply(ZitiContext::new);
+        return new OverlayLogin(system, options).forBrowser(identity).thenApply(ZitiContext::new);
     }
 
     /**
@@ -80,8 +80,7 @@ public final class TunnelerView {
             ZitiIdentityFile network,
             Supplier<CompletionStage<ApiSession>> sessions,
             ZitiOptions options) {
-        return OverlayAccess.connectForDevice(system, network, sessions, options)
-                .thenApply(ZitiContext::new);
+        return new OverlayLogin(system, options).forDevice(network, sessions).thenApply(ZitiContext::new);
     }
 
     /** See {@link GatewayDialer#open}. */

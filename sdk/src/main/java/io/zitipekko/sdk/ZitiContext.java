@@ -93,7 +93,7 @@ public final class ZitiContext {
     /** Like {@link #connect(ClassicActorSystemProvider, ZitiIdentityFile)}, with these options. */
     public static CompletionStage<ZitiContext> connect(
             ClassicActorSystemProvider system, ZitiIdentityFile identity, ZitiOptions options) {
-        return of(system, Optional.empty(), OverlayAccess.connect(system, identity, options));
+        return of(system, Optional.empty(), new OverlayLogin(system, options).withCertificate(identity));
     }
 
     /**
@@ -112,8 +112,8 @@ public final class ZitiContext {
         return of(
                 system,
                 Optional.empty(),
-                OverlayAccess.renewing(
-                        system, identity, options, new HandedIdentity(identity, renewed), new KnownRetirements()));
+                new OverlayLogin(system, options)
+                        .withRenewal(identity, new HandedIdentity(identity, renewed), new KnownRetirements()));
     }
 
     /**
@@ -129,7 +129,7 @@ public final class ZitiContext {
      */
     public static CompletionStage<ZitiContext> connect(
             ClassicActorSystemProvider system, Path identityFile, ZitiOptions options) throws IOException {
-        return of(system, Optional.of(identityFile), OverlayAccess.connect(system, identityFile, options));
+        return of(system, Optional.of(identityFile), new OverlayLogin(system, options).fromFile(identityFile));
     }
 
     /**
@@ -163,7 +163,7 @@ public final class ZitiContext {
         return of(
                 system,
                 Optional.empty(),
-                OverlayAccess.connect(system, identity, credentials, options, new KnownRetirements()));
+                new OverlayLogin(system, options).withCredentials(identity, credentials, new KnownRetirements()));
     }
 
     /**
@@ -253,7 +253,7 @@ public final class ZitiContext {
                 return;
             }
             Throwable cause = ZitiException.unwrapped(failure);
-            if (OverlayAccess.isLasting(cause)) {
+            if (OverlayLogin.isPermanent(cause)) {
                 connected.completeExceptionally(cause);
                 return;
             }

@@ -33,7 +33,7 @@ import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.stream.BoundedSourceQueue;
 import org.apache.pekko.stream.javadsl.Flow;
 
-/** Stands for the controller and the routers: knows the services and their hosts, connects dials, and ends what may not go on. Thread-safe. */
+/** Stands for the controller and the routers: knows the services and their hosts, connects dials, and closes connections that have lost access. Thread-safe. */
 final class Switchboard {
     static final int MAX_WAITING_DIALS = 256;
 
@@ -71,7 +71,7 @@ final class Switchboard {
 
     private final List<Host> hosts = new CopyOnWriteArrayList<>();
     private final Set<Circuit> circuits = ConcurrentHashMap.newKeySet();
-    private final AtomicLong dials = new AtomicLong();
+    private final AtomicLong dialCount = new AtomicLong();
 
     Switchboard(ActorSystem system) {
         this.system = system;
@@ -122,7 +122,7 @@ final class Switchboard {
             String service,
             BindOptions options,
             BoundedSourceQueue<AcceptedDial> queue,
-            CompletionStage<Done> over) {
+            CompletionStage<Done> streamEnded) {
         try {
             access.requireAccess();
             requireService(service);
@@ -133,7 +133,7 @@ final class Switchboard {
         Host host = new Host(access, service, options, queue, new CompletableFuture<>());
         hosts.add(host);
         var _ = host.whenUnbound().thenRun(() -> hosts.remove(host));
-        over.whenComplete((_, _) -> host.whenUnbound().complete(Done.done()));
+        streamEnded.whenComplete((_, _) -> host.whenUnbound().complete(Done.done()));
         return CompletableFuture.completedFuture(host);
     }
 
@@ -152,7 +152,7 @@ final class Switchboard {
                     ZitiException.Kind.NO_PERMISSION,
                     "service '" + service + "': no policy lets this identity dial it");
         }
-        long number = dials.incrementAndGet();
+        long number = dialCount.incrementAndGet();
         Host host = choose(service, options, number);
         Caller hostIdentity = host.access().identity();
         if (options.host()

@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.AlreadyConnectedException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ConnectionPendingException;
 import java.nio.channels.UnsupportedAddressTypeException;
@@ -181,7 +182,7 @@ final class ZitiSocketChannel extends AbstractChannel implements SocketChannel {
             } else if (writeBlocked) {
                 return;
             } else {
-                // Room that has come before the flag was set has woken nobody, so the loop tries once more.
+                // Room that was freed before the flag was set has woken nobody, so the loop tries once more.
                 writeBlocked = true;
             }
         }
@@ -233,7 +234,7 @@ final class ZitiSocketChannel extends AbstractChannel implements SocketChannel {
                 return;
             }
             if (connecting != null || isActive()) {
-                promise.tryFailure(new ConnectionPendingException());
+                promise.tryFailure(isActive() ? new AlreadyConnectedException() : new ConnectionPendingException());
                 return;
             }
             if (!(remote instanceof InetSocketAddress address)) {

@@ -33,22 +33,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out when a context's services or its identity may have changed, and tells that as a {@link Hint}. It subscribes at one router.
- * It also polls a controller for the time of the last change: often while no router pushes, and rarely while one does, because that
- * router may have lost its controllers. After a failure it resumes, because a stop would leave the streams with old services for good.
+ * Finds out when a context's services or its identity may have changed, and tells {@link Watches}, which reads them again for the
+ * application's streams. There are two sources:
+ *
+ * <ul>
+ *   <li>One router <i>pushes</i> the changes of services. Our routers also push a <i>notice</i> when the identity may have changed.
+ *   <li>A <i>poll</i> asks a controller for the time of the last change. Polls are frequent while no router pushes. They are rare while
+ *       one does, and only guard against a router that has lost its controllers.
+ * </ul>
+ *
+ * Every few minutes, a poll is also a <i>review</i>: it looks for a better router.
  *
  * <pre>
- *            a router answers              it sends the complete state
- *   Polling ------------------&gt; Connected -----------------------------&gt; Pushed
- *     ^  ^    it has refused     |  ^  ^        a push is missing         |  |
- *     |  '-----------------------'  |  '----------------------------------'  |
- *     |                             | a router answers                       |
- *     '------------------------ Returning &lt;----------------------------------'
- *       the identity has no router              the channel is lost
+ *              a router is found               it pushes its complete state
+ *   Polling ---------------------&gt; Connected --------------------------------&gt; Subscribed
+ *     ^  ^      it refuses us       |  | ^  ^       a push is missing           |  |
+ *     |  '--------------------------'  | |  '-----------------------------------'  |
+ *     |            the channel is lost | | a router is found                       |
+ *     |                                v |                                         |
+ *     '--------------------------- Reconnecting &lt;----------------------------------'
+ *       the identity has no router                    the channel is lost
  * </pre>
  *
- * {@link PollSchedule} has the pauses between polls, and {@link RouterReturn} those between the attempts of {@code Returning}. Between
- * {@link Unfollow} and the next {@link Follow}, the actor has no state and ignores late results.
+ * {@link PollSchedule} has the pauses between polls, and {@link RouterReturn} those between attempts to reconnect. While no stream
+ * runs, the actor is idle: it has no state, and ignores late results. After a failure it resumes, because a stop would leave the streams
+ * with old services for good.
  */
 final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeFollower.class);
@@ -73,21 +82,27 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
     /** The last stream has ended. */
     record Unfollow() implements Command {}
 
+    /** Ends the actor. */
     record Close() implements Command {}
 
     private record PollDue() implements Command {}
 
-    /** While returning, a poll may be made now. */
-    private record Turn() implements Command {}
+    /** While reconnecting, {@link RouterReturn} allows one poll now. */
+    private record PollAllowed() implements Command {}
 
-    /** @param wasPushed whether a router pushed when the poll began */
-    private record Polled(String lastChange, boolean wasPushed) implements Command {}
+    /** @param wasSubscribed the state when the poll began */
+    private record Polled(String lastChange, boolean wasSubscribed) implements Command {}
 
     private record PollFailed(Throwable failure) implements Command {}
 
-    /** A controller has listed the identity's routers. */
+    /**
+     * A controller has listed the identity's routers.
+     *
+     * @param handled see {@link #ask}
+     */
     private record Listed(boolean none, CompletableFuture<Void> handled) implements Command {}
 
+    /** A channel to one of these routers is open. */
     private record Found(EdgeChannel channel, List<EdgeRouterDetail> among, CompletableFuture<Void> handled)
             implements Command {}
 
@@ -112,15 +127,15 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
     private record Connected(@Override EdgeChannel channel) implements AtRouter {}
 
     /** @param index that of the last change set, which the next one must follow */
-    private record Pushed(@Override EdgeChannel channel, long index) implements AtRouter {}
+    private record Subscribed(@Override EdgeChannel channel, long index) implements AtRouter {}
 
-    /** Polls are made only when {@link RouterReturn#turn} allows one. */
-    private record Returning() implements State {}
+    /** The server may be overloaded by returning clients, so {@link RouterReturn} paces both the attempts and the polls. */
+    private record Reconnecting() implements State {}
 
     private final TimerScheduler<Command> timers;
     private final ActorRef<Command> self;
     private final Parts parts;
-    private final Runnable unlisten;
+    private final Runnable stopListening;
     private final PollSchedule schedule = new PollSchedule();
     private final PushedState pushedState = new PushedState();
     private State state = new Polling();
@@ -128,8 +143,8 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
     /** Only the pushes of this subscription count. */
     private @Nullable Subscription subscription;
 
-    /** The index in the subscription's last notice; empty if its router has sent none. */
-    private OptionalLong notice = OptionalLong.empty();
+    /** The index in the subscription's last lastNoticeIndex; empty if its router has sent none. */
+    private OptionalLong lastNoticeIndex = OptionalLong.empty();
 
     /** The controller's time of the last change; null until the first poll has ended. */
     private @Nullable String lastChange;
@@ -140,7 +155,7 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
     /** Whether the identity has no router, and has not changed since a controller said so. */
     private boolean routerless;
 
-    /** Whether a search for a router is under way, other than the attempts of {@code Returning}. */
+    /** Whether a search for a router is under way, other than the attempts of {@code Reconnecting}. */
     private boolean searching;
 
     private ChangeFollower(ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts) {
@@ -148,7 +163,7 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
         this.timers = timers;
         this.self = context.getSelf();
         this.parts = parts;
-        this.unlisten = parts.channels().listen(new PathListener() {
+        this.stopListening = parts.channels().listen(new PathListener() {
             @Override
             public void onPathBack(boolean busy) {
                 self.tell(new PathBack());
@@ -174,7 +189,7 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(PollDue.class, _ -> poll())
-                .onMessage(Turn.class, _ -> onTurn())
+                .onMessage(PollAllowed.class, _ -> onPollAllowed())
                 .onMessage(Polled.class, this::onPolled)
                 .onMessage(PollFailed.class, this::onPollFailed)
                 .onMessage(Listed.class, this::onListed)
@@ -184,6 +199,7 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
                 .onMessage(Lost.class, this::onLost)
                 .onMessage(Received.class, this::onReceived)
                 .onMessage(Unfollow.class, _ -> onUnfollow())
+                .onMessage(Close.class, _ -> Behaviors.stopped())
                 .onSignal(PostStop.class, _ -> release())
                 .build();
     }
@@ -191,7 +207,7 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
     // Polls.
 
     private void pollAfter(Duration pause) {
-        if (state instanceof Returning) {
+        if (state instanceof Reconnecting) {
             timers.cancel(PollDue.class);
         } else {
             timers.startSingleTimer(PollDue.class, new PollDue(), pause);
@@ -199,11 +215,11 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
     }
 
     private Behavior<Command> poll() {
-        boolean wasPushed = state instanceof Pushed;
+        boolean wasSubscribed = state instanceof Subscribed;
         getContext()
                 .pipeToSelf(
                         unlessRefused(parts.catalog()::lastChange),
-                        (time, failure) -> failure == null ? new Polled(time, wasPushed) : new PollFailed(failure));
+                        (time, failure) -> failure == null ? new Polled(time, wasSubscribed) : new PollFailed(failure));
         return this;
     }
 
@@ -215,24 +231,33 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
             routerless = false;
             schedule.changed();
         }
-        if (!(state instanceof Pushed)) {
-            pollAfter(schedule.withoutPushes());
-        } else if (poll.wasPushed()) {
-            // Otherwise the state has arrived during this poll, and has scheduled the next one itself.
-            pollAfter(schedule.whilePushed());
-        }
+        scheduleNextPoll(poll);
         if (state instanceof Polling || state instanceof Connected) {
+            // No router announces the SSH settings.
             parts.ssh().accept(Optional.empty());
         }
-        // Without notices, only a review finds a change of the identity.
-        if (changed || schedule.isIdentityDue() || (review && notice.isEmpty())) {
-            schedule.identityRead();
-            parts.hints().accept(changed ? Hint.ALL : Hint.IDENTITY);
-        }
+        sendHint(changed, review);
         if (review || (state instanceof Polling && !routerless)) {
             search(this::listRouters);
         }
         return this;
+    }
+
+    /** If the pushes have begun during this poll, {@link #onChanges} has scheduled the next one already. */
+    private void scheduleNextPoll(Polled last) {
+        if (!(state instanceof Subscribed)) {
+            pollAfter(schedule.withoutPushes());
+        } else if (last.wasSubscribed()) {
+            pollAfter(schedule.whilePushed());
+        }
+    }
+
+    private void sendHint(boolean changed, boolean review) {
+        // A poll shows only changes of services. So if the router sends no notices, each review reads the identity.
+        if (changed || schedule.isIdentityDue() || (review && lastNoticeIndex.isEmpty())) {
+            schedule.identityRead();
+            parts.hints().accept(changed ? Hint.ALL : Hint.IDENTITY);
+        }
     }
 
     private Behavior<Command> onPollFailed(PollFailed poll) {
@@ -240,7 +265,7 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
         boolean first = lastChange == null;
         pollAfter(schedule.afterFailure(first));
         if (first) {
-            // The streams then try for themselves, so that the log has their reason.
+            // The hint makes the streams read the services themselves, and log why that fails.
             lastChange = "";
             parts.hints().accept(Hint.ALL);
         }
@@ -264,7 +289,9 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
     }
 
     private void search(Supplier<CompletionStage<List<EdgeRouterDetail>>> routers) {
-        if (searching || state instanceof Returning || parts.keeper().refusal().isPresent()) {
+        if (searching
+                || state instanceof Reconnecting
+                || parts.keeper().refusal().isPresent()) {
             return;
         }
         getContext().pipeToSelf(routers.get().thenCompose(this::connectToOneOf), (_, failure) -> {
@@ -283,7 +310,7 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
 
     private Behavior<Command> onListed(Listed listed) {
         routerless = listed.none();
-        if (routerless && state instanceof Returning) {
+        if (routerless && state instanceof Reconnecting) {
             // Only a change can bring a router now.
             enter(new Polling());
             pollAfter(Duration.ZERO);
@@ -295,7 +322,7 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
     private Behavior<Command> onFound(Found found) {
         EdgeChannel channel = found.channel();
         boolean isPresent = state instanceof AtRouter present && present.channel() == channel;
-        boolean presentWorks = state instanceof Pushed pushed
+        boolean presentWorks = state instanceof Subscribed pushed
                 && found.among().stream()
                         .anyMatch(router -> router.online()
                                 && router.name().equals(pushed.channel().router()));
@@ -320,36 +347,35 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
 
     private Behavior<Command> onLost(Lost lost) {
         if (state instanceof AtRouter present && present.channel() == lost.channel()) {
-            // A router that closes a channel before it has pushed may refuse the session, and then a controller is
-            // needed.
+            // A loss before any push may mean that the router refuses our session. Only a controller can fix that.
             boolean hasRefused = state instanceof Connected
                     && (!schedule.wasEverPushed() || lost.channel().channel().isClosed());
             unsubscribe();
-            enter(hasRefused ? new Polling() : new Returning());
+            enter(hasRefused ? new Polling() : new Reconnecting());
             pollAfter(schedule.withoutPushes());
         }
         return this;
     }
 
-    /** {@link RouterReturn} is under way exactly while the state is {@code Returning}. */
+    /** {@link RouterReturn} is under way exactly while the state is {@code Reconnecting}. */
     private void enter(State next) {
         state = next;
-        if (next instanceof Returning) {
+        if (next instanceof Reconnecting) {
             schedule.routerLost();
-            parts.returning().begin(new WayBack(chosenFrom));
-            awaitTurn();
+            parts.returning().begin(new ReconnectSteps(chosenFrom));
+            awaitPollPermit();
         } else {
             parts.returning().end();
         }
     }
 
-    private void awaitTurn() {
-        parts.returning().turn().thenRun(() -> self.tell(new Turn()));
+    private void awaitPollPermit() {
+        parts.returning().turn().thenRun(() -> self.tell(new PollAllowed()));
     }
 
-    private Behavior<Command> onTurn() {
-        if (state instanceof Returning) {
-            awaitTurn();
+    private Behavior<Command> onPollAllowed() {
+        if (state instanceof Reconnecting) {
+            awaitPollPermit();
             return poll();
         }
         return this;
@@ -358,7 +384,7 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
     // Pushes.
 
     private void subscribe(EdgeChannel channel) {
-        notice = OptionalLong.empty();
+        lastNoticeIndex = OptionalLong.empty();
         subscription = Subscription.start(channel, (from, push) -> self.tell(new Received(from, push)));
     }
 
@@ -367,7 +393,7 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
             subscription.end();
         }
         subscription = null;
-        notice = OptionalLong.empty();
+        lastNoticeIndex = OptionalLong.empty();
     }
 
     private Behavior<Command> onReceived(Received received) {
@@ -401,7 +427,7 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
     private void onChanges(EdgeChannel channel, Subscription.Changes push) {
         ChangeSet changes = push.changes();
         if (!changes.isComplete()) {
-            if (!(state instanceof Pushed last)) {
+            if (!(state instanceof Subscribed last)) {
                 return;
             }
             if (changes.previousIndex() != last.index()) {
@@ -413,22 +439,22 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
         if (state instanceof Connected) {
             pollAfter(schedule.afterCompleteState());
         }
-        enter(new Pushed(channel, changes.index()));
+        enter(new Subscribed(channel, changes.index()));
         Hint hint = pushedState.apply(changes);
         // There is nothing to compare the first state with. The next poll finds what has changed since the first list.
         if (!first && hint.concernsServices()) {
-            parts.hints().accept(new Hint(hint.services(), hint.all(), notice.isEmpty(), push.modelIndex()));
+            parts.hints().accept(new Hint(hint.services(), hint.all(), lastNoticeIndex.isEmpty(), push.modelIndex()));
         }
     }
 
     private void onNotice(Subscription.Notice told) {
-        OptionalLong before = notice;
-        notice = OptionalLong.of(told.modelIndex());
+        OptionalLong before = lastNoticeIndex;
+        lastNoticeIndex = OptionalLong.of(told.modelIndex());
         parts.ssh().accept(told.ssh());
         if (before.isEmpty() && schedule.wasEverPushed()) {
-            // The identity has hardly changed during an outage, so it waits for the next poll.
+            // The first notice after a reconnect. The identity has probably not changed, so the next poll will do.
             schedule.readIdentitySoon();
-        } else if (!before.equals(notice)) {
+        } else if (!before.equals(lastNoticeIndex)) {
             parts.hints().accept(Hint.IDENTITY.at(told.modelIndex()));
         }
     }
@@ -440,7 +466,7 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
     }
 
     private Behavior<Command> release() {
-        unlisten.run();
+        stopListening.run();
         unsubscribe();
         enter(new Polling());
         return this;
@@ -467,17 +493,21 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
                 .thenCompose(channel -> ask(handled -> new Found(channel, routers, handled)));
     }
 
-    /** {@link RouterReturn} must not plan its next request before this actor has had the chance to end it. */
+    /**
+     * Sends a command, and completes when the actor has handled it. {@link RouterReturn} waits for that, because the command may end the
+     * reconnection, which makes a further attempt needless.
+     */
     private CompletionStage<Void> ask(Function<CompletableFuture<Void>, Command> command) {
         CompletableFuture<Void> handled = new CompletableFuture<>();
         self.tell(command.apply(handled));
         return handled;
     }
 
-    private final class WayBack implements RouterReturn.Steps {
+    /** What {@link RouterReturn} runs for each attempt. */
+    private final class ReconnectSteps implements RouterReturn.Steps {
         private final List<EdgeRouterDetail> former;
 
-        WayBack(List<EdgeRouterDetail> former) {
+        ReconnectSteps(List<EdgeRouterDetail> former) {
             this.former = former;
         }
 

@@ -33,6 +33,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.nio.channels.AlreadyConnectedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -98,6 +99,15 @@ final class NettyChannelsIT extends InMemory {
     private static SocketChannel connect(Bootstrap client) throws InterruptedException {
         return (SocketChannel)
                 client.connect(ZitiNetty.address("shop.ziti", 80)).sync().channel();
+    }
+
+    @Test
+    void aSecondConnectFailsAsOnASocket() throws Exception {
+        server().bind(ZitiNetty.address("shop")).sync();
+        SocketChannel channel = connect(client());
+
+        assertThat(channel.connect(ZitiNetty.address("shop.ziti", 80)).await().cause())
+                .isInstanceOf(AlreadyConnectedException.class);
     }
 
     @Test
