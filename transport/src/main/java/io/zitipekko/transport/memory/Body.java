@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>A second holder, such as the queue of a socket beside the buffer for retransmissions, gets a body of its own from
- * {@link #share}. The array is free when the last one is released. Any use after a release throws, except {@link #size}.
+ * {@link #share}. The array is free when the last one is released. After a release, any use of the bytes throws.
  * A body that is not pooled needs none of this care, and allows all of it. Not thread-safe.
  */
 public final class Body {
@@ -25,11 +25,16 @@ public final class Body {
 
     private final ByteString bytes;
 
-    /** Null if the bytes are somebody else's, and must not change. */
+    /** The array behind {@link #bytes}. Null if this body wraps a caller's ByteString, which is read-only. */
     private final byte @Nullable [] array;
 
     private final int offset;
+    /**
+     * The pool's record of the array; null unless it is pooled. At the last release, the pool wipes the array up to the record's
+     * {@code plainUntil}, so this class keeps that at the end of all plain text.
+     */
     private BufferPool.@Nullable Buffer buffer;
+
     private boolean released;
     private boolean sealed;
 
@@ -72,20 +77,21 @@ public final class Body {
     /** Reads straight into a pooled array, which may be far longer than the result. Null at the end. */
     public static @Nullable Body read(int maxLength, Source source) throws IOException {
         Body room = allocate(maxLength);
-        int length = 0;
         try {
-            length = source.readInto(room.writable());
-            return length < 0 ? null : room.share(0, length);
-        } finally {
+            int length = source.readInto(room.writable());
             if (room.buffer != null) {
+                // Only what was read needs wiping.
                 room.buffer.plainUntil = room.offset + Math.max(0, length);
             }
+            return length < 0 ? null : room.share(0, length);
+        } finally {
             room.release();
         }
     }
 
-    /** The same bytes in an array that suits their length. Takes this body over. */
-    public Body fitted() {
+    /** The same bytes, copied to a smaller array if this one is much too long for them. Takes this body over. */
+    public Body shrink() {
+        requireOwned();
         if (buffer == null || buffer.size == BufferPool.sizeFor(size())) {
             return this;
         }
@@ -111,7 +117,7 @@ public final class Body {
         return buffer != null;
     }
 
-    /** Whether libsodium has encrypted exactly these bytes, and will check them at the other end. */
+    /** Whether these bytes are one whole message of libsodium. The other end checks those, so a direct path may send them outside TLS. */
     public boolean isSealed() {
         return sealed;
     }
@@ -122,8 +128,9 @@ public final class Body {
         markEncrypted();
     }
 
-    /** Says that these bytes are cipher text. If the array has held nothing beside them, it need not be wiped. */
+    /** Says that these bytes are cipher text of any kind, such as TLS records. If the array holds nothing else, the pool need not wipe it. */
     public void markEncrypted() {
+        requireOwned();
         if (buffer != null
                 && buffer.hasOneHolder()
                 && offset <= BufferPool.MARGIN
@@ -182,8 +189,8 @@ public final class Body {
     }
 
     /**
-     * Room for what a cipher makes of these bytes. It lies over them if nobody else can see them. Release this body when the
-     * cipher is done.
+     * A body for a cipher's output. It reuses this array if this body is its only holder and the output fits, so the cipher works in
+     * place. Release this body when the cipher is done.
      *
      * @param shift where the result begins, counted from this body's first byte
      */
@@ -202,8 +209,9 @@ public final class Body {
         return in(own, start, length);
     }
 
-    /** The same bytes, for keeping in a queue. See {@link OwnBytes}. Takes this body over. */
+    /** The same bytes, for waiting in a queue: a slice of a caller's ByteString may be copied, so that it does not pin the rest. Takes this body over. */
     public Body compact() {
+        requireOwned();
         return array != null ? this : of(OwnBytes.of(bytes));
     }
 

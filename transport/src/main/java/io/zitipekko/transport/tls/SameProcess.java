@@ -25,8 +25,11 @@ import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the two ends of a TLS connection exchange their bytes in memory, if both are in this process. The connection stays: its
- * handshake admits the ends, and its close ends them. So every check is that of any other peer.
+ * Lets the two ends of a TLS connection exchange their bytes in memory, if both are in this process. Only the bytes bypass
+ * TLS. The connection stays open: its handshake authenticates both ends as it would any peer, and its close ends the stream.
+ *
+ * <p>Each end has one such stage. After the handshake, both look each other up by the connection's addresses, and <i>pair</i>. From then
+ * on, a stage puts what it sends into the other one's inbox. An end that finds no partner just passes all bytes through.
  *
  * <pre>
  *   channel ~&gt; SameProcess ~&gt; TLS ~&gt; socket ~&gt; TLS ~&gt; SameProcess ~&gt; channel
@@ -46,13 +49,17 @@ public final class SameProcess
                 BidiShape<ByteString, ByteString, ByteString, ByteString>, CompletableFuture<SameProcess.Connection>> {
     private static final int MAX_WAITING_BYTES = 256 << 10;
 
-    /** The ends that have not met their other end. */
+    /** The ends that wait for their partner. The second end to arrive removes the first. */
     private static final Map<Connection, Logic> UNPAIRED = new ConcurrentHashMap<>();
 
-    /** The ports of the servers in this process. Other nodes that share a process, as a quickstart's do, behave as if they did not. */
+    /** Only listeners at these ports pair. A quickstart's nodes share a process too, but do not opt in, so they use real TLS. */
     private static final Set<Integer> PORTS = ConcurrentHashMap.newKeySet();
 
-    /** @param clientLeaf without it, a forged address in a PROXY header could take the place of our own connection */
+    /**
+     * The key by which two ends find each other.
+     *
+     * @param clientLeaf is part of the key, because a remote client could forge the addresses with a PROXY header
+     */
     record Connection(InetSocketAddress client, InetSocketAddress server, X509Certificate clientLeaf) {}
 
     private final Inlet<ByteString> fromChannel = Inlet.create("SameProcess.fromChannel");
@@ -64,7 +71,7 @@ public final class SameProcess
 
     private SameProcess() {}
 
-    /** Lets the connections that arrive at this port pair. Returns what ends that. */
+    /** Lets the connections that arrive at this port pair. Returns the action that undoes this. */
     public static Runnable allowAt(int port) {
         PORTS.add(port);
         return () -> PORTS.remove(port);
@@ -107,16 +114,21 @@ public final class SameProcess
 
     private final class Logic extends GraphStageLogic {
         private final AsyncCallback<Runnable> inStage = createAsyncCallback(Runnable::run);
+        /** Completes after the TLS handshake. */
         private final CompletableFuture<Connection> known;
+
+        // Only this stage's thread uses these.
         private @Nullable Connection connection;
-        private @Nullable Logic other;
+        private @Nullable Logic partner;
         private long sentByTls;
         private long receivedByTls;
 
-        // Guarded by this, because the other end adds to them.
+        // Guarded by this, because the partner's thread changes them too.
         private final ArrayDeque<ByteString> inbox = new ArrayDeque<>();
         private int inboxBytes;
+        /** What the partner had sent through TLS before it paired. The inbox waits until all of that has arrived, to keep the order. */
         private long bytesBeforeInbox;
+        /** The partner, while it waits for room in the inbox. */
         private @Nullable Logic waitsForRoom;
 
         Logic(CompletableFuture<Connection> known) {
@@ -130,7 +142,7 @@ public final class SameProcess
 
                 @Override
                 public void onPull() {
-                    if (other == null) {
+                    if (partner == null) {
                         pullChannel();
                     }
                 }
@@ -185,7 +197,7 @@ public final class SameProcess
         }
 
         private void pair(Logic end) {
-            other = end;
+            partner = end;
             pullChannel();
         }
 
@@ -196,10 +208,10 @@ public final class SameProcess
         }
 
         private void send(ByteString bytes) {
-            if (other == null) {
+            if (partner == null) {
                 sentByTls += bytes.size();
                 push(toTls, bytes);
-            } else if (other.offer(bytes, this)) {
+            } else if (partner.offer(bytes, this)) {
                 pullChannel();
             }
         }
@@ -222,6 +234,7 @@ public final class SameProcess
             return room;
         }
 
+        /** Pushes the inbox's next element if it is due, and otherwise asks TLS for more. */
         private void deliver() {
             ByteString next = null;
             Logic waiting = null;

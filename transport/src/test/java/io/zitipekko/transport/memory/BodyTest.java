@@ -3,6 +3,7 @@ package io.zitipekko.transport.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.util.Arrays;
 import java.util.List;
@@ -47,6 +48,20 @@ class BodyTest {
         assertThat(plainTextLeft()).isFalse();
     }
 
+    @Test
+    void whatAFailedReadHasWrittenIsWipedToo() {
+        body.release();
+
+        assertThatThrownBy(() -> Body.read(LENGTH, room -> {
+                    assertThat(room.array()).isSameAs(array);
+                    room.put((byte) 7);
+                    throw new IOException("reset");
+                }))
+                .hasMessage("reset");
+
+        assertThat(plainTextLeft()).isFalse();
+    }
+
     private boolean plainTextLeft() {
         return Arrays.mismatch(array, BufferPool.MARGIN, BufferPool.MARGIN + LENGTH, new byte[LENGTH], 0, LENGTH) >= 0;
     }
@@ -55,8 +70,16 @@ class BodyTest {
     void aUseAfterTheReleaseAndASecondReleaseFailAtOnce() {
         body.release();
 
-        for (Runnable use :
-                List.<Runnable>of(body::release, body::peek, body::writable, body::share, body::toByteString)) {
+        for (Runnable use : List.<Runnable>of(
+                body::release,
+                body::peek,
+                body::writable,
+                body::share,
+                body::toByteString,
+                body::shrink,
+                body::compact,
+                body::markEncrypted,
+                body::markSealed)) {
             assertThatThrownBy(use::run).hasMessageContaining("after its release");
         }
     }
