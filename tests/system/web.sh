@@ -135,6 +135,7 @@ on desk "PATH=\$PATH:'$apps/bin'
   git lfs track '*.bin'; head -c 30M /dev/urandom >big.bin; git add .; git commit -qm big; git push -q origin HEAD
   git clone -q https://git.net.example.com/writer/big.git ../copy; cmp big.bin ../copy/big.bin"
 expect desk 'ziti-pekko explain https://git.net.example.com/writer/big.git' '^ok +gateway'
+expect desk 'ziti-pekko explain http://git.net.example.com' '^ok +gateway'
 expect desk 'ziti-pekko status' 'https://git.net.example.com'
 is_dora 'cd big; ziti-pekko exec --strict --'
 for n in 1 2; do

@@ -28,7 +28,12 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
-/** Answers {@code explain} and {@code ping}: it checks the login, then this machine, and then makes a trial dial. Blocks. */
+/**
+ * Answers {@code explain} and {@code ping}. An explanation has three parts: the identity's login, the way from a program of this machine
+ * to the tunneler ({@link MachineSteps}), and a trial dial ({@link TrialDial}). The request {@code Machine} asks for the second part alone.
+ *
+ * <p>The class has no state of its own. Each request fills a mutable {@link Steps}. Blocks.
+ */
 final class ExplainRequests {
     private final Tunneler tunneler;
     private final LoginProblems problems;
@@ -42,14 +47,20 @@ final class ExplainRequests {
 
     Response.Explanation machine(Request.Machine request) {
         return table().named(request.service())
-                .map(service -> local.machine(service, local.address(service, request.address())))
+                .map(service -> machineSteps(service, request.address()))
                 .orElseGet(() -> Steps.none("", request.service()))
                 .explanation();
     }
 
+    private Steps machineSteps(DialedService service, String address) {
+        Steps steps = local.address(service, address);
+        local.addMachine(service, steps);
+        return steps;
+    }
+
     Response.Explanation explain(Request.Explain request) {
         String name = request.service();
-        Steps steps = explain(name, request.address());
+        Steps steps = stepsFor(name, request.address());
         DialTable table = table();
         if (table.owners().areSeveral()) {
             // The verdict names the service, and must say which network's it is.
@@ -63,24 +74,26 @@ final class ExplainRequests {
         Optional<DialedService> found = table().named(name);
         candidates(name, found).forEach(problems::requireConnected);
         DialedService service = found.orElseThrow(() -> new CommandFailure(unknown(name)));
-        Steps way = local.address(service, request.address());
-        if (way.hasFailed()) {
-            ExplanationBody.Step failed = way.body().steps().getLast();
+        Steps addressSteps = local.address(service, request.address());
+        if (addressSteps.hasFailed()) {
+            ExplanationBody.Step failed = addressSteps.body().steps().getLast();
             throw new CommandFailure(failed.text() + ". " + failed.advice());
         }
         return trial(service, request.address()).ping();
     }
 
-    private Steps explain(String name, String address) {
+    /** @param name of a service, or the URL of a web app */
+    private Steps stepsFor(String name, String address) {
         Optional<DialedService> named = table().named(name);
-        // A service of exactly this name wins over a web app with this URL, unless it is that URL's own entry.
-        Optional<DialedService> app =
-                named.isEmpty() || named.get().service().behindGateway().isPresent() ? webApp(name) : Optional.empty();
+        // A real service of exactly this name wins over a web app with this URL.
+        boolean isService =
+                named.isPresent() && named.get().service().behindGateway().isEmpty();
+        Optional<DialedService> app = isService ? Optional.empty() : webApp(name);
         List<ServedIdentity> identities = candidates(name, app.or(() -> named));
         for (ServedIdentity identity : identities) {
             Optional<String> problem = problems.check(identity);
             if (problem.isPresent()) {
-                return cutOff(identity, name, problem.get());
+                return explainDisconnected(identity, name, problem.get());
             }
         }
         if (app.isPresent()) {
@@ -89,13 +102,13 @@ final class ExplainRequests {
         return named.map(service -> explainService(service, address)).orElseGet(() -> notFound(name, identities));
     }
 
-    /** If no identity has the service, one that is cut off may be the one that should. */
+    /** The identities whose login matters. If the service was not found, that is all of them, because a disconnected one may have it. */
     private List<ServedIdentity> candidates(String name, Optional<DialedService> found) {
         return found.map(service -> List.of(service.identity()))
                 .orElseGet(() -> tunneler.identitiesOf(table().ownerOf(name)));
     }
 
-    private Steps cutOff(ServedIdentity identity, String name, String problem) {
+    private Steps explainDisconnected(ServedIdentity identity, String name, String problem) {
         Steps steps = Steps.none(identity.catalog(), name);
         Stream<String> intercepted = table().services().stream()
                 .flatMap(service -> service.intercept().stream())
@@ -131,7 +144,7 @@ final class ExplainRequests {
     private Steps explainService(DialedService service, String address) {
         Steps steps = local.address(service, address);
         boolean hasAddress = !steps.hasFailed();
-        local.machine(service, steps);
+        local.addMachine(service, steps);
         Steps all = hasAddress ? dial(service, address).after(steps) : steps;
         service.service()
                 .webUrl()
@@ -140,14 +153,14 @@ final class ExplainRequests {
         return all;
     }
 
-    /** The outcome counts for {@code status}, as that of a program's dial does. */
+    /** Makes the trial dial, and records its outcome for {@code status}, like that of a program's dial. */
     private Steps dial(DialedService service, String address) {
         LastDials dials = tunneler.engine().lastDials();
         return trial(service, address).explain(dials.usesTls(service.name()), refusal -> {
             if (refusal.isEmpty()) {
                 dials.succeeded(service.name());
             } else if (address.isEmpty()) {
-                // An address that somebody has only tried says nothing about programs.
+                // A failure at an address that the user has typed does not mean that programs fail.
                 dials.failed(service.name(), refusal.get());
             }
         });
@@ -155,7 +168,7 @@ final class ExplainRequests {
 
     /** Takes a web app's URL as people type it: with or without its scheme and its path. */
     private Optional<DialedService> webApp(String url) {
-        String origin = url.replaceFirst("^(?:https://)?([^/]*).*", "https://$1");
+        String origin = url.replaceFirst("^(?:https?://)?([^/]*).*", "https://$1");
         return table().services().stream()
                 .filter(service -> service.service().webUrl().equals(Optional.of(origin)))
                 .findFirst();
@@ -163,8 +176,7 @@ final class ExplainRequests {
 
     private Steps explainWebApp(DialedService app) {
         String url = app.service().webUrl().orElseThrow();
-        Optional<DialedService> entry = table().named(url
-                + table().owners().toName(app.identity().key()).map("@"::concat).orElse(""));
+        Optional<DialedService> entry = gatewayEntry(app, url);
         HostPort gateway = HostPort.parse(url.substring("https://".length()), 443);
         if (entry.isEmpty()) {
             return Steps.none(app.identity().catalog(), url)
@@ -174,16 +186,13 @@ final class ExplainRequests {
                             "If you want that, restart the tunneler with --allow-name "
                                     + Launcher.quoted(gateway.host()) + "." + MachineSteps.WIDENS);
         }
-        Steps steps = local.machine(entry.get(), local.address(entry.get(), ""));
+        Steps steps = machineSteps(entry.get(), "");
         if (entry.get().intercept().isEmpty()) {
             return steps;
         }
-        String refusal = Foreground.await(TunnelerView.of(problems.requireConnected(app.identity()))
-                .toGateway(app.service().name(), gateway)
-                .thenAccept(open -> Source.<ByteString>empty().via(open).runWith(Sink.ignore(), tunneler.system()))
-                .handle((_, failure) -> failure == null ? "" : ZitiException.reasonOf(failure)));
-        if (!refusal.isEmpty()) {
-            return steps.failed("gateway", NetworkText.of(refusal), "An administrator's 'status' may tell more.");
+        Optional<String> refusal = gatewayRefusal(app, gateway);
+        if (refusal.isPresent()) {
+            return steps.failed("gateway", NetworkText.of(refusal.get()), "An administrator's 'status' may tell more.");
         }
         String onlyFor = tunneler.engine()
                 .allowed()
@@ -193,6 +202,20 @@ final class ExplainRequests {
                 .orElse("");
         steps.ok("gateway", "it takes this device's connections, and dials '" + app.name() + "'" + onlyFor);
         return trial(app, "").explain(false, _ -> {}).after(steps);
+    }
+
+    /** The tunneler leads a web app's host name to the gateway. Its table has an entry for that, named after the app's URL. */
+    private Optional<DialedService> gatewayEntry(DialedService app, String url) {
+        Optional<String> network = table().owners().toName(app.identity().key());
+        return table().named(network.map(name -> url + "@" + name).orElse(url));
+    }
+
+    /** Opens a connection to the gateway, and closes it at once. */
+    private Optional<String> gatewayRefusal(DialedService app, HostPort gateway) {
+        return Foreground.await(TunnelerView.of(problems.requireConnected(app.identity()))
+                .toGateway(app.service().name(), gateway)
+                .thenAccept(open -> Source.<ByteString>empty().via(open).runWith(Sink.ignore(), tunneler.system()))
+                .handle((_, failure) -> Optional.ofNullable(failure).map(ZitiException::reasonOf)));
     }
 
     /** The host gets the address as the service has it, and not its alias on this machine. */

@@ -96,14 +96,15 @@ record MachineSteps(Tunneler tunneler) {
     }
 
     /** Adds whether this machine brings a program's connection to the tunneler. */
-    Steps machine(DialedService service, Steps steps) {
+    void addMachine(DialedService service, Steps steps) {
         tunneler.engine()
                 .portUsers(service.name()::equals)
                 .ifPresent(users -> steps.ok("port", "its local port serves " + users));
         if (!tunneler.status().intercepts()) {
-            return steps.ok(
+            steps.ok(
                     "machine",
                     "programs must use the proxy, whose address 'status' shows, or a local port from 'forward'");
+            return;
         }
         MachineProblems found = Foreground.await(tunneler.status().machine(service.name()));
         List<String> problems = Stream.concat(
@@ -112,11 +113,10 @@ record MachineSteps(Tunneler tunneler) {
                 .toList();
         problems.forEach(problem -> steps.failed("machine", problem, "The cause is on this machine."));
         found.notices().forEach(notice -> steps.ok("machine", notice));
-        if (!problems.isEmpty()) {
-            return steps;
+        if (problems.isEmpty() && found.passed().contains(service.name())) {
+            steps.ok("machine", "a lookup and a connection get to the tunneler");
+        } else if (problems.isEmpty()) {
+            steps.unchecked("this machine's resolver and firewall");
         }
-        return found.passed().contains(service.name())
-                ? steps.ok("machine", "a lookup and a connection get to the tunneler")
-                : steps.unchecked("this machine's resolver and firewall");
     }
 }
