@@ -48,7 +48,10 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.slf4j.LoggerFactory;
 
-/** Hosts and calls an echo through one interface: {@code INTERFACE CLIENT.json HOST.json SERVICE WARMUP ROUND ROUNDS}. */
+/**
+ * Hosts and calls an echo through one of the SDK's APIs: {@code INTERFACE CLIENT.json HOST.json SERVICE WARMUP ROUND ROUNDS}. The
+ * interface {@code tls} uses no network. WARMUP and ROUND are ISO durations.
+ */
 public final class SdkApplication {
     static final List<String> INTERFACES = List.of("sockets", "streams", "netty", "pekko-http", "http-client");
 
@@ -121,7 +124,7 @@ public final class SdkApplication {
     private static Echo tls(Path file) throws Exception {
         String password = "for-one-run";
         Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
-        new ProcessBuilder(
+        int exitCode = new ProcessBuilder(
                         keytool.toString(),
                         "-genkeypair",
                         "-keyalg",
@@ -134,6 +137,9 @@ public final class SdkApplication {
                         password)
                 .start()
                 .waitFor();
+        if (exitCode != 0) {
+            throw new IllegalStateException("keytool has exited with " + exitCode + " (expected: 0)");
+        }
         KeyStore store = KeyStore.getInstance(file.toFile(), password.toCharArray());
         KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
         keys.init(store, password.toCharArray());

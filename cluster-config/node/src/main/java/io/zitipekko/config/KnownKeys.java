@@ -7,8 +7,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The keys that a node's config file may have: ours, and those of OpenZiti's files (protocol/07). A row names sections, and
- * after the colon their keys. A path leaves out the positions in lists. The first character of a key is its {@link Use}.
+ * The keys that a node's config file may have: ours, and those of OpenZiti's files (protocol/07). Immutable.
+ *
+ * <p>The tables below have rows such as {@code ctrl.options listeners.options: CHANNEL ?bind -mtu}:
+ *
+ * <ul>
+ *   <li>Before the colon are the sections that have these keys. None means the top of the file. Positions in lists are left out.
+ *   <li>After it are the keys. A prefix {@code ?}, {@code -} or {@code !} gives a key's {@link Use}.
+ *   <li>A word in capitals stands for the keys in the constant of that name.
+ * </ul>
  */
 final class KnownKeys {
     /** What a node does with a key. */
@@ -27,7 +34,7 @@ final class KnownKeys {
         }
     }
 
-    /** Stands for the names that the user chooses. */
+    /** In a table, it stands for a name that the user chooses, as in {@code events.*}. */
     static final String ANY = "*";
 
     private static final Pattern POSITION = Pattern.compile("\\[\\d+]");
@@ -194,29 +201,36 @@ final class KnownKeys {
         return this == CONTROLLER ? ROUTER : CONTROLLER;
     }
 
-    /** The keys of a section of the table; empty for a value. The path of the file's top is empty. */
-    Map<String, Use> in(String section) {
+    /**
+     * Empty if the path is that of a plain value.
+     *
+     * @param section as the table has it; the empty string for the top of the file
+     */
+    Map<String, Use> keysOf(String section) {
         return sections.getOrDefault(section, Map.of());
     }
 
     /** @param path as messages have it, such as {@code web[0].name} */
     Optional<Use> use(String path) {
-        String listed = listed(path);
-        int dot = listed.lastIndexOf('.');
-        return Optional.ofNullable(in(listed.substring(0, Math.max(0, dot))).get(listed.substring(dot + 1)));
+        String inTable = tablePath(path);
+        int dot = inTable.lastIndexOf('.');
+        String section = inTable.substring(0, Math.max(0, dot));
+        return Optional.ofNullable(keysOf(section).get(inTable.substring(dot + 1)));
     }
 
     /** Whether the key at this path is read, and means nothing without a value. */
     boolean needsValue(String path) {
-        return use(path).equals(Optional.of(Use.READ)) && in(listed(path)).isEmpty();
+        return use(path).equals(Optional.of(Use.READ))
+                && keysOf(tablePath(path)).isEmpty();
     }
 
-    private static String listed(String path) {
+    /** Turns {@code web[0].name} into {@code web.name}, and {@code events.audit.handler} into {@code events.*.handler}. */
+    private static String tablePath(String path) {
         return EVENT_OUTPUT.matcher(POSITION.matcher(path).replaceAll("")).replaceFirst("events." + ANY);
     }
 
     /** The paths of the keys that the node reads. */
-    List<String> read() {
+    List<String> readPaths() {
         return sections.entrySet().stream()
                 .flatMap(section -> section.getValue().entrySet().stream()
                         .filter(key -> key.getValue().isRead())

@@ -49,7 +49,7 @@ final class NearMisses {
             }
             return;
         }
-        Map<String, KnownKeys.Use> known = keys.in(section);
+        Map<String, KnownKeys.Use> known = keys.keysOf(section);
         // A reader refuses a section in place of a value.
         if (!(value instanceof Map<?, ?> map) || (read && known.isEmpty())) {
             return;
@@ -95,7 +95,7 @@ final class NearMisses {
     }
 
     private Optional<String> misspelled(String section, String name, Predicate<String> meant) {
-        return keys.in(section).entrySet().stream()
+        return keys.keysOf(section).entrySet().stream()
                 .filter(key -> key.getValue().isRead() && meant.test(key.getKey()))
                 .map(Map.Entry::getKey)
                 .min(Comparator.comparingInt(known -> typos(known, name)))
@@ -109,7 +109,7 @@ final class NearMisses {
 
     /** A server has a file of each kind. */
     private Optional<String> ofOtherNode(String section, String name) {
-        return Optional.ofNullable(keys.other().in(section).get(name))
+        return Optional.ofNullable(keys.other().keysOf(section).get(name))
                 .filter(use -> section.isEmpty() && use.isRead())
                 .map(_ -> " has no effect at a " + keys.node() + ": move it to the file of a "
                         + keys.other().node());
@@ -117,7 +117,7 @@ final class NearMisses {
 
     /** The paths of the keys with such a name, the nearest first. */
     private Optional<String> places(String section, Predicate<String> meant) {
-        return Optional.of(keys.read().stream()
+        return Optional.of(keys.readPaths().stream()
                         .filter(path -> meant.test(path.substring(path.lastIndexOf('.') + 1)))
                         .sorted(Comparator.comparingInt((String path) -> -commonLength(section, path))
                                 .thenComparingInt(String::length))
@@ -136,7 +136,7 @@ final class NearMisses {
     }
 
     private boolean isAtTop(String name) {
-        KnownKeys.Use use = keys.in("").get(name);
+        KnownKeys.Use use = keys.keysOf("").get(name);
         return use != null && use.isRead();
     }
 

@@ -64,7 +64,7 @@ final class ConfigurationReferenceTest {
         assertThat(requested(node))
                 .filteredOn(path -> node.keys().use(path.replace("[]", "")).isEmpty())
                 .isEmpty();
-        assertThat(node.keys().read())
+        assertThat(node.keys().readPaths())
                 // Both kinds of node share the list of these, but a router serves no logins and no pages.
                 .filteredOn(path -> node == FullConfig.CONTROLLER || !path.startsWith("web."))
                 .isSubsetOf(requested(node).stream()

@@ -58,7 +58,7 @@ final class EveryKeyTest {
         }
 
         boolean isSection() {
-            return !node.keys().in(listed(path())).isEmpty();
+            return !node.keys().keysOf(listed(path())).isEmpty();
         }
     }
 

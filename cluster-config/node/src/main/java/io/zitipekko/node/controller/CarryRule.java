@@ -75,22 +75,22 @@ record CarryRule<E extends Entity>(
     }
 
     /** These fields decide no access. */
-    CarryRule<E> keeping(String... names) {
+    CarryRule<E> fromBackup(String... names) {
         return merging(Values::restored, names);
     }
 
     /** A new value of these fields ends the old one, as a new password does. */
-    CarryRule<E> taking(String... names) {
+    CarryRule<E> fromFormer(String... names) {
         return merging(Values::former, names);
     }
 
     /** These fields allow more if they are true, larger, later or have more elements. */
-    CarryRule<E> lowest(String... names) {
-        return merging(values -> lowest(values.restored(), values.former()), names);
+    CarryRule<E> stricterOf(String... names) {
+        return merging(values -> stricterOf(values.restored(), values.former()), names);
     }
 
     /** These fields end access if they are true or set. */
-    CarryRule<E> ending(String... names) {
+    CarryRule<E> setIfEither(String... names) {
         return merging(
                 values -> values.restored() == null || values.restored().equals(false)
                         ? values.former()
@@ -99,7 +99,7 @@ record CarryRule<E extends Entity>(
     }
 
     /** Null stands for no limit. */
-    private static @Nullable Object lowest(@Nullable Object one, @Nullable Object other) {
+    private static @Nullable Object stricterOf(@Nullable Object one, @Nullable Object other) {
         if (one == null || other == null) {
             return one == null ? other : one;
         }

@@ -82,20 +82,31 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link CarryRule} of each type. What belongs to somebody stays ended. A service, a config or a provider may be what the restore
- * should bring back, so its changes need a confirmation.
+ * A restore must not give back access that was removed after the backup. So it compares the backup with the <i>former data</i>: the data
+ * that the restore replaces, which is <b>newer</b> than the backup. For each type of entity, a {@link CarryRule} here gives each
+ * difference an outcome:
+ *
+ * <ul>
+ *   <li>{@code CARRY_OVER}: the later change is applied again. A deleted identity stays deleted.
+ *   <li>{@code HARMLESS}: the change is lost, which gives nobody more access. A new service is missing.
+ *   <li>{@code CONFIRM}: an administrator decides. A deleted service may be just what the restore should bring back.
+ * </ul>
+ *
+ * {@code ifDeleted} and {@code ifCreated} are about what happened after the backup. The other calls of a rule say which value a changed
+ * field gets: the backup's, the former data's, the stricter of the two, or a merge. A change of any field that a rule does not name needs a confirmation.
  */
 final class CarryRules {
-    /** In the order of their use. People come first, because the writer brings their devices in step. */
+    /** Applied in this order. People come first, because a change of a person also changes their devices. */
     static final List<CarryRule<?>> ALL = Stream.of(people(), credentials(), routers(), access(), settings())
             .flatMap(List::stream)
             .toList();
 
-    /** The types of which the backup's state gives nobody more access, or follows from other types. */
+    /** These types need no rule: they decide no access, or follow from other types. */
     static final Set<EntityType<?>> HARMLESS_TYPES = Set.of(
             AccessRequests.TYPE,
             Companies.TYPE,
@@ -110,12 +121,12 @@ final class CarryRules {
     private CarryRules() {}
 
     /** For a type whose entities give access: one that was deleted stays so, and a new one may be missing. */
-    private static <E extends Entity> CarryRule<E> giving(EntityType<E> type) {
+    private static <E extends Entity> CarryRule<E> grantsAccess(EntityType<E> type) {
         return CarryRule.of(type).ifDeleted(CARRY_OVER).ifCreated(HARMLESS);
     }
 
     /** For a type whose entities take access away. */
-    private static <E extends Entity> CarryRule<E> barring(EntityType<E> type) {
+    private static <E extends Entity> CarryRule<E> deniesAccess(EntityType<E> type) {
         return CarryRule.of(type).ifDeleted(HARMLESS).ifCreated(CARRY_OVER);
     }
 
@@ -125,36 +136,37 @@ final class CarryRules {
 
     private static List<CarryRule<?>> people() {
         return List.of(
-                giving(People.TYPE)
-                        // Otherwise they could join as somebody new.
+                grantsAccess(People.TYPE)
+                        // A new person who was then blocked or logged out is kept. Otherwise they could join again.
                         .ifCreated((person, _) -> carryOverIf(
                                 person.blocked() || People.loggedOutAt(person).isAfter(Instant.MIN)))
-                        .lowest("loginGroups", "scimGroups", "localGroups", "active")
-                        .ending("revokedAt")
-                        .taking("subject", "email", "displayName", "userName", "scimId", "profile", TAGS),
-                giving(Groups.TYPE).taking("name", "externalId"),
-                barring(RevokedAccounts.TYPE).keeping("name", "email", "revokedAt", TAGS),
-                giving(Identities.TYPE)
-                        // Otherwise its CA or its signer could enroll it as a new one.
+                        .stricterOf("loginGroups", "scimGroups", "localGroups", "active")
+                        .setIfEither("revokedAt")
+                        .fromFormer("subject", "email", "displayName", "userName", "scimId", "profile", TAGS),
+                grantsAccess(Groups.TYPE).fromFormer("name", "externalId"),
+                deniesAccess(RevokedAccounts.TYPE).fromBackup("name", "email", "revokedAt", TAGS),
+                grantsAccess(Identities.TYPE)
+                        // A new identity that was then disabled is kept. Otherwise its CA or signer could enroll it
+                        // again.
                         .ifCreated((identity, models) -> carryOverIf(identity.disabled(Instant.MAX)
                                 && identity.type().equals(Identities.TYPE_DEFAULT)
                                 && models.former()
                                         .get(Devices.TYPE, identity.id())
                                         .isEmpty()))
-                        .lowest("admin", "permissions", "roleAttributes")
+                        .stricterOf("admin", "permissions", "roleAttributes")
                         .merging(
-                                values -> isShutOutLonger(values) ? values.former() : values.restored(),
+                                values -> isDisabledLonger(values) ? values.former() : values.restored(),
                                 "disabledAt",
                                 "disabledUntil")
-                        .taking("externalId", TAGS)
-                        .keeping(
+                        .fromFormer("externalId", TAGS)
+                        .fromBackup(
                                 "name",
                                 "appData",
                                 "defaultHostingPrecedence",
                                 "defaultHostingCost",
                                 "serviceHostingCosts",
                                 "serviceHostingPrecedences"),
-                giving(Devices.TYPE)
+                grantsAccess(Devices.TYPE)
                         .ifDeleted(HARMLESS)
                         // A device that was revoked by itself must stay so when its person is let in again.
                         .merging(
@@ -164,15 +176,15 @@ final class CarryRules {
                                         ? null
                                         : values.restored(),
                                 "suspendedAt")
-                        .keeping("invitation", "loggedOutAt")
-                        .taking(TAGS),
-                barring(Logouts.TYPE)
+                        .fromBackup("invitation", "loggedOutAt")
+                        .fromFormer(TAGS),
+                deniesAccess(Logouts.TYPE)
                         .ifCreated((logout, models) -> carryOverIf(has(models, Identities.TYPE, logout.id())))
-                        .taking("at", "reason"));
+                        .fromFormer("at", "reason"));
     }
 
-    /** A device whose person is blocked is disabled by the writer, and enabled again with that person. */
-    private static boolean isShutOutLonger(Values<Identity> values) {
+    /** Whether the former data disables it for longer. That does not count if only its person is blocked, which carries over by itself. */
+    private static boolean isDisabledLonger(Values<Identity> values) {
         ModelView former = values.models().former();
         Identity identity = values.formerEntity();
         boolean suspended =
@@ -189,17 +201,17 @@ final class CarryRules {
 
     private static List<CarryRule<?>> credentials() {
         return List.of(
-                giving(Enrollments.TYPE).taking("token", "jwt", "expiresAt", "username", TAGS),
-                giving(Authenticators.TYPE)
+                grantsAccess(Enrollments.TYPE).fromFormer("token", "jwt", "expiresAt", "username", TAGS),
+                grantsAccess(Authenticators.TYPE)
                         .ifCreated((authenticator, models) ->
                                 carryOverIf(replacesAnother(authenticator.identityId(), models)))
-                        .taking("credential", TAGS),
-                giving(Mfas.TYPE)
+                        .fromFormer("credential", TAGS),
+                grantsAccess(Mfas.TYPE)
                         .ifCreated((mfa, models) -> carryOverIf(
                                 mfa.identityId() != null
                                         ? has(models, Identities.TYPE, mfa.identityId())
                                         : has(models, People.TYPE, mfa.personId())))
-                        .taking(
+                        .fromFormer(
                                 "identityId",
                                 "personId",
                                 "verified",
@@ -208,48 +220,48 @@ final class CarryRules {
                                 "lastStep",
                                 "lastUse",
                                 TAGS),
-                giving(Accounts.TYPE).taking("password", "totpSecret", "linkHash", "linkExpiresAt", TAGS),
-                giving(SshKeys.TYPE).keeping("name"),
-                giving(SshHosts.TYPE).taking("key", "users"),
-                giving(EnrollmentKeys.TYPE)
-                        .lowest("roleAttributes", "expiresAt")
-                        .taking("maxUses", "uses", "secretHash")
-                        .keeping("name"),
-                giving(JoinRules.TYPE),
-                // With a token, only the people whom the provider has pushed may join.
-                giving(ScimTokens.TYPE).ifCreated(CONFIRM).taking("secretHash", TAGS),
-                giving(Cas.TYPE)
-                        .lowest(
+                grantsAccess(Accounts.TYPE).fromFormer("password", "totpSecret", "linkHash", "linkExpiresAt", TAGS),
+                grantsAccess(SshKeys.TYPE).fromBackup("name"),
+                grantsAccess(SshHosts.TYPE).fromFormer("key", "users"),
+                grantsAccess(EnrollmentKeys.TYPE)
+                        .stricterOf("roleAttributes", "expiresAt")
+                        .fromFormer("maxUses", "uses", "secretHash")
+                        .fromBackup("name"),
+                grantsAccess(JoinRules.TYPE),
+                // A new SCIM token also restricts: only the people whom the provider has pushed may then join.
+                grantsAccess(ScimTokens.TYPE).ifCreated(CONFIRM).fromFormer("secretHash", TAGS),
+                grantsAccess(Cas.TYPE)
+                        .stricterOf(
                                 "verified",
                                 "authEnabled",
                                 "ottEnrollmentEnabled",
                                 "autoEnrollmentEnabled",
                                 "identityRoles")
-                        .keeping("name", "verificationToken", "identityNameFormat"),
-                giving(ExternalJwtSigners.TYPE)
+                        .fromBackup("name", "verificationToken", "identityNameFormat"),
+                grantsAccess(ExternalJwtSigners.TYPE)
                         .ifDeleted((signer, models) -> has(
                                         models,
                                         SsoProviders.TYPE,
                                         new SsoProviderId(signer.id().value()))
                                 ? HARMLESS
                                 : CARRY_OVER)
-                        .lowest("enabled", "enrollToCertEnabled", "enrollToTokenEnabled")
-                        .taking("certPem", "kid")
-                        .keeping("name"),
-                giving(Webhooks.TYPE).taking("url", "secret").keeping("name", "format", "events"),
-                giving(WebSecrets.TYPE)
+                        .stricterOf("enabled", "enrollToCertEnabled", "enrollToTokenEnabled")
+                        .fromFormer("certPem", "kid")
+                        .fromBackup("name"),
+                grantsAccess(Webhooks.TYPE).fromFormer("url", "secret").fromBackup("name", "format", "events"),
+                grantsAccess(WebSecrets.TYPE)
                         .ifDeleted((secret, models) -> carryOverIf(!isDeletedService(secret.id(), models)))
-                        .taking("secret")
-                        .keeping("name"),
-                giving(WebKeys.TYPE)
+                        .fromFormer("secret")
+                        .fromBackup("name"),
+                grantsAccess(WebKeys.TYPE)
                         .ifDeleted((key, models) -> carryOverIf(!isDeletedService(key.id(), models)))
                         .ifCreated((key, models) -> carryOverIf(has(models, Services.TYPE, key.id())))
-                        .taking("secret"),
-                barring(KeyReplacements.TYPE).taking("generation"),
-                barring(RetiredKeys.TYPE),
-                barring(SpentTokens.TYPE),
+                        .fromFormer("secret"),
+                deniesAccess(KeyReplacements.TYPE).fromFormer("generation"),
+                deniesAccess(RetiredKeys.TYPE),
+                deniesAccess(SpentTokens.TYPE),
                 // The restore ends all tokens that exist. Only a revocation without a time also ends later ones.
-                barring(Revocations.TYPE)
+                deniesAccess(Revocations.TYPE)
                         .ifCreated((revocation, _) -> carryOverIf(
                                 revocation.type() == Revocation.Type.IDENTITY && revocation.issuedBefore() == null))
                         .merging(
@@ -258,7 +270,7 @@ final class CarryRules {
                                         : values.restored(),
                                 "issuedBefore",
                                 "expiresAt")
-                        .keeping("type", "identityId", "spared", TAGS));
+                        .fromBackup("type", "identityId", "spared", TAGS));
     }
 
     /** Whether the identity has enrolled since the backup, or has a credential in place of a deleted one. */
@@ -278,10 +290,10 @@ final class CarryRules {
 
     private static List<CarryRule<?>> routers() {
         return List.of(
-                giving(EdgeRouters.TYPE)
-                        .lowest("roleAttributes", "tunnelerEnabled")
-                        .ending("disabled", "noTraversal")
-                        .taking(
+                grantsAccess(EdgeRouters.TYPE)
+                        .stricterOf("roleAttributes", "tunnelerEnabled")
+                        .setIfEither("disabled", "noTraversal")
+                        .fromFormer(
                                 "verified",
                                 "fingerprint",
                                 "certPem",
@@ -289,54 +301,54 @@ final class CarryRules {
                                 "unverifiedCertPem",
                                 "allowedNames",
                                 TAGS)
-                        .keeping("name", "cost", "appData", "fleet"),
-                barring(RetiredRouters.TYPE).keeping("name", "expiresAt"),
-                giving(TrustedRouters.TYPE).keeping("controller"),
-                giving(Fleets.TYPE)
-                        .lowest("roleAttributes")
-                        .taking("limit", "expiresAt", "token", "allowedNames")
-                        .keeping("name", "rollout"),
-                giving(OwnEnds.TYPE)
+                        .fromBackup("name", "cost", "appData", "fleet"),
+                deniesAccess(RetiredRouters.TYPE).fromBackup("name", "expiresAt"),
+                grantsAccess(TrustedRouters.TYPE).fromBackup("controller"),
+                grantsAccess(Fleets.TYPE)
+                        .stricterOf("roleAttributes")
+                        .fromFormer("limit", "expiresAt", "token", "allowedNames")
+                        .fromBackup("name", "rollout"),
+                grantsAccess(OwnEnds.TYPE)
                         .ifCreated(
                                 (mark, models) -> carryOverIf(has(models, Authenticators.TYPE, mark.authenticatorId())
                                         || has(models, EdgeRouters.TYPE, mark.routerId()))),
                 // The recovery of a restored cluster removes the members that the backup knows, except the restored
                 // one.
-                barring(RemovedControllers.TYPE)
+                deniesAccess(RemovedControllers.TYPE)
                         .ifCreated((removed, models) -> carryOverIf(!has(models, Controllers.TYPE, removed.id())))
-                        .keeping("beingAdded", TAGS));
+                        .fromBackup("beingAdded", TAGS));
     }
 
     private static List<CarryRule<?>> access() {
         return List.of(
-                giving(Grants.TYPE).lowest("expiresAt"),
-                giving(Services.TYPE)
+                grantsAccess(Grants.TYPE).stricterOf("expiresAt"),
+                grantsAccess(Services.TYPE)
                         .ifDeleted(CONFIRM)
-                        .lowest("roleAttributes")
-                        .keeping("name", "terminatorStrategy", "maxIdleTimeMillis"),
-                giving(Configs.TYPE).ifDeleted(HARMLESS).keeping("name"),
-                giving(Terminators.TYPE)
+                        .stricterOf("roleAttributes")
+                        .fromBackup("name", "terminatorStrategy", "maxIdleTimeMillis"),
+                grantsAccess(Configs.TYPE).ifDeleted(HARMLESS).fromBackup("name"),
+                grantsAccess(Terminators.TYPE)
                         .ifDeleted(
                                 (terminator, models) -> carryOverIf(!isDeletedService(terminator.serviceId(), models)))
-                        .keeping("cost", "precedence"),
-                giving(ServicePolicies.TYPE)
+                        .fromBackup("cost", "precedence"),
+                grantsAccess(ServicePolicies.TYPE)
                         .ifDeleted((policy, models) -> ofDeletedPolicy(policy, policy.serviceRoles(), models))
-                        // Its posture checks also apply to grants.
+                        // A new policy with posture checks also restricts, because grants must pass them.
                         .ifCreated(
                                 (policy, _) -> policy.postureCheckRoles().isEmpty() || ServicePolicies.isOfGrant(policy)
                                         ? HARMLESS
                                         : CONFIRM)
                         .merging(values -> roles(values, ServicePolicy::semantic, Identities.TYPE), "identityRoles")
                         .merging(values -> roles(values, ServicePolicy::semantic, Services.TYPE), "serviceRoles")
-                        .keeping("name"),
-                giving(EdgeRouterPolicies.TYPE)
+                        .fromBackup("name"),
+                grantsAccess(EdgeRouterPolicies.TYPE)
                         .ifDeleted((policy, models) -> ofDeletedPolicy(policy, List.of(), models))
                         .merging(values -> roles(values, EdgeRouterPolicy::semantic, Identities.TYPE), "identityRoles")
                         .merging(
                                 values -> roles(values, EdgeRouterPolicy::semantic, EdgeRouters.TYPE),
                                 "edgeRouterRoles")
-                        .keeping("name"),
-                giving(ServiceEdgeRouterPolicies.TYPE)
+                        .fromBackup("name"),
+                grantsAccess(ServiceEdgeRouterPolicies.TYPE)
                         .ifDeleted((policy, models) -> ofDeletedPolicy(policy, policy.serviceRoles(), models))
                         .merging(
                                 values -> roles(values, ServiceEdgeRouterPolicy::semantic, Services.TYPE),
@@ -344,18 +356,18 @@ final class CarryRules {
                         .merging(
                                 values -> roles(values, ServiceEdgeRouterPolicy::semantic, EdgeRouters.TYPE),
                                 "edgeRouterRoles")
-                        .keeping("name"),
-                giving(RequestPolicies.TYPE)
+                        .fromBackup("name"),
+                grantsAccess(RequestPolicies.TYPE)
                         .ifDeleted((policy, models) -> ofDeletedPolicy(policy, policy.serviceRoles(), models))
                         .merging(values -> roles(values, _ -> Semantic.ANY_OF, Services.TYPE), "serviceRoles")
                         .merging(
                                 values -> roles(values, _ -> Semantic.ANY_OF, Identities.TYPE),
                                 "requesterRoles",
                                 "approverRoles")
-                        .lowest("maxDurationSeconds")
-                        .keeping("name"),
+                        .stricterOf("maxDurationSeconds")
+                        .fromBackup("name"),
                 // A policy may select a new check by its attribute.
-                CarryRule.of(PostureChecks.TYPE).ifDeleted(HARMLESS).keeping("name", "version"));
+                CarryRule.of(PostureChecks.TYPE).ifDeleted(HARMLESS).fromBackup("name", "version"));
     }
 
     /** A policy that has gone with its service comes back with it. */
@@ -371,7 +383,7 @@ final class CarryRules {
                 : CARRY_OVER;
     }
 
-    /** The roles that select only what both lists select. A deleted service keeps its place, because it needs a confirmation itself. */
+    /** Merges a policy's list of roles, so that it selects only what both the backup's list and the former one select. */
     private static <E> @Nullable Object roles(
             Values<E> values, Function<E, Semantic> semantic, EntityType<?> selected) {
         List<String> restored = texts(values.restored());
@@ -386,18 +398,27 @@ final class CarryRules {
                             || has(values.models(), selected, selected.idOf().apply(role.substring(1))))
                     .toList();
         }
-        // With AllOf, each further attribute selects less, and a list without one selects nothing by attributes.
-        boolean adds = semantic.apply(values.entity()) == Semantic.ALL_OF
-                && Stream.of(restored, former).allMatch(roles -> roles.stream().anyMatch(role -> role.startsWith("#")));
+        // With AllOf, each further attribute selects less. So if both lists have attributes, the result needs them all.
+        boolean joinsAttributes = semantic.apply(values.entity()) == Semantic.ALL_OF
+                && restored.stream().anyMatch(CarryRules::isAttribute)
+                && former.stream().anyMatch(CarryRules::isAttribute);
         Set<String> inFormer = Set.copyOf(former);
-        return Stream.concat(restored.stream(), former.stream().filter(role -> adds && role.startsWith("#")))
-                .filter(role -> inFormer.contains(role)
-                        || (role.startsWith("#")
-                                ? adds
-                                : selected == Services.TYPE
-                                        && isDeletedService(new ServiceId(role.substring(1)), values.models())))
-                .distinct()
-                .toList();
+        Predicate<String> stays = role -> {
+            if (inFormer.contains(role)) {
+                return true;
+            }
+            if (isAttribute(role)) {
+                return joinsAttributes;
+            }
+            // A deleted service keeps its place, because its return needs a confirmation anyway.
+            return selected == Services.TYPE && isDeletedService(new ServiceId(role.substring(1)), values.models());
+        };
+        Stream<String> added = joinsAttributes ? former.stream().filter(CarryRules::isAttribute) : Stream.empty();
+        return Stream.concat(restored.stream().filter(stays), added).distinct().toList();
+    }
+
+    private static boolean isAttribute(String role) {
+        return role.startsWith("#");
     }
 
     private static List<String> texts(@Nullable Object list) {
@@ -407,12 +428,12 @@ final class CarryRules {
 
     private static List<CarryRule<?>> settings() {
         return List.of(
-                // Whoever has moved to another policy is a change of their identity.
-                giving(AuthPolicies.TYPE).ifDeleted(HARMLESS).keeping("name"),
-                CarryRule.of(SsoProviders.TYPE).taking("clientSecret").keeping("name"),
-                barring(StrictModes.TYPE),
-                barring(VouchingModes.TYPE),
-                giving(DirectModes.TYPE));
+                // A deleted policy had no identities left, and their moves count as changes of the identities.
+                grantsAccess(AuthPolicies.TYPE).ifDeleted(HARMLESS).fromBackup("name"),
+                CarryRule.of(SsoProviders.TYPE).fromFormer("clientSecret").fromBackup("name"),
+                deniesAccess(StrictModes.TYPE),
+                deniesAccess(VouchingModes.TYPE),
+                grantsAccess(DirectModes.TYPE));
     }
 
     private static boolean isDeletedService(EntityId service, Models models) {
