@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Ends in a backup's model what has ended in the former data, by {@link CarryRules}. Each change passes the writer's rules, and one that
+ * Ends in a backup's model what has ended in the newer data, by {@link CarryRules}. Each change passes the writer's rules, and one that
  * they refuse needs a confirmation. It proposes nothing itself. Not thread-safe.
  */
 final class CarryOver {
@@ -54,25 +54,25 @@ final class CarryOver {
         this.current = (ModelState) backup;
     }
 
-    /** Returns the differences that may still give access which the former data does not. */
-    List<Difference> from(ModelView former) {
+    /** Returns the differences that may still give access which the newer data does not. */
+    List<Difference> from(ModelView newer) {
         List<CarryRule<?>> rules = rules();
         for (int pass = 0; pass < PASSES; pass++) {
             for (CarryRule<?> rule : rules) {
-                ids(rule.type(), former).forEach(id -> step(rule, id, former).ifPresent(this::take));
+                ids(rule.type(), newer).forEach(id -> step(rule, id, newer).ifPresent(this::take));
             }
         }
-        endPasswordThatWasOff(former);
+        endPasswordThatWasOff(newer);
         return rules.stream()
-                .flatMap(rule -> ids(rule.type(), former).flatMap(id -> step(rule, id, former).stream()))
+                .flatMap(rule -> ids(rule.type(), newer).flatMap(id -> step(rule, id, newer).stream()))
                 .map(Step::difference)
                 .toList();
     }
 
     /** The backup may lack the provider whose admin group has turned the default administrator's password off. */
-    private void endPasswordThatWasOff(ModelView former) {
-        former.all(Identities.TYPE).stream()
-                .filter(admin -> DefaultPassword.isOff(former, admin))
+    private void endPasswordThatWasOff(ModelView newer) {
+        newer.all(Identities.TYPE).stream()
+                .filter(admin -> DefaultPassword.isOff(newer, admin))
                 .flatMap(admin -> current.get(Identities.TYPE, admin.id()).stream())
                 .filter(admin -> !DefaultPassword.isOff(current, admin))
                 .flatMap(admin -> current.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, admin.id()).stream())
@@ -95,17 +95,17 @@ final class CarryOver {
     }
 
     /** The new ones come last, because one may have the name of a deleted one. */
-    private Stream<EntityId> ids(EntityType<?> type, ModelView former) {
-        return Stream.concat(current.all(type).stream(), former.all(type).stream())
+    private Stream<EntityId> ids(EntityType<?> type, ModelView newer) {
+        return Stream.concat(current.all(type).stream(), newer.all(type).stream())
                 .map(Entity::id)
                 .distinct();
     }
 
-    private <E extends Entity> Optional<Step> step(CarryRule<E> rule, EntityId id, ModelView former) {
+    private <E extends Entity> Optional<Step> step(CarryRule<E> rule, EntityId id, ModelView newer) {
         EntityType<E> type = rule.type();
-        Models models = new Models(backup, former, current);
+        Models models = new Models(backup, newer, current);
         E restored = current.get(type, id).orElse(null);
-        E later = former.get(type, id).orElse(null);
+        E later = newer.get(type, id).orElse(null);
         if (restored != null && later != null) {
             return restored.equals(later) ? Optional.empty() : ofChanged(rule, restored, later, models);
         }
@@ -123,7 +123,7 @@ final class CarryOver {
                 : step(
                         rule.created().of(later, models),
                         new Change.Put<>(type, later, null),
-                        () -> StoreComparison.difference("created", type, later, former, List.of()));
+                        () -> StoreComparison.difference("created", type, later, newer, List.of()));
     }
 
     private static Optional<Step> step(Outcome outcome, Change change, Supplier<Difference> difference) {

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a restore takes from the former data for one type of entity. Whatever a rule does not name needs a confirmation.
+ * What a restore takes from the newer data, which the manual calls the former data, for one type of entity. Whatever a rule does not name needs a confirmation.
  *
  * @param deleted for an entity that only the backup has
- * @param created for one that only the former data has
+ * @param created for one that only the newer data has
  * @param fields by their names; {@code tags} stands for all tags
  */
 record CarryRule<E extends Entity>(
@@ -25,10 +25,10 @@ record CarryRule<E extends Entity>(
     static final String TAGS = "tags";
 
     /** @param current the backup with what has been carried over so far */
-    record Models(ModelView backup, ModelView former, ModelView current) {}
+    record Models(ModelView backup, ModelView newer, ModelView current) {}
 
     enum Outcome {
-        /** The restored network follows the former data. */
+        /** The restored network follows the newer data. */
         CARRY_OVER,
         /** The backup's state gives nobody more access. */
         HARMLESS,
@@ -39,14 +39,15 @@ record CarryRule<E extends Entity>(
         Outcome of(E entity, Models models);
     }
 
-    /** The value that a field gets. It allows nothing that the former value does not. */
+    /** The value that a field gets. It allows nothing that the newer value does not. */
     interface Merge<E> {
         @Nullable
         Object of(Values<E> values);
     }
 
-    /** @param restored the field's value in {@code entity}, and {@code former} that in {@code formerEntity} */
-    record Values<E>(@Nullable Object restored, @Nullable Object former, E entity, E formerEntity, Models models) {}
+    /** One field of one entity, on both sides. */
+    record Values<E>(
+            @Nullable Object backupValue, @Nullable Object newerValue, E backupEntity, E newerEntity, Models models) {}
 
     static <E extends Entity> CarryRule<E> of(EntityType<E> type) {
         return new CarryRule<>(type, (_, _) -> Outcome.CONFIRM, (_, _) -> Outcome.CONFIRM, Map.of());
@@ -76,25 +77,25 @@ record CarryRule<E extends Entity>(
 
     /** These fields decide no access. */
     CarryRule<E> fromBackup(String... names) {
-        return merging(Values::restored, names);
+        return merging(Values::backupValue, names);
     }
 
     /** A new value of these fields ends the old one, as a new password does. */
-    CarryRule<E> fromFormer(String... names) {
-        return merging(Values::former, names);
+    CarryRule<E> fromNewer(String... names) {
+        return merging(Values::newerValue, names);
     }
 
     /** These fields allow more if they are true, larger, later or have more elements. */
     CarryRule<E> stricterOf(String... names) {
-        return merging(values -> stricterOf(values.restored(), values.former()), names);
+        return merging(values -> stricterOf(values.backupValue(), values.newerValue()), names);
     }
 
     /** These fields end access if they are true or set. */
     CarryRule<E> setIfEither(String... names) {
         return merging(
-                values -> values.restored() == null || values.restored().equals(false)
-                        ? values.former()
-                        : values.restored(),
+                values -> values.backupValue() == null || values.backupValue().equals(false)
+                        ? values.newerValue()
+                        : values.backupValue(),
                 names);
     }
 
@@ -117,8 +118,8 @@ record CarryRule<E extends Entity>(
         return fields.containsKey(field.startsWith(TAGS + ".") ? TAGS : field);
     }
 
-    /** The entity with all merged fields, and the time of the former one's last change. */
-    E merged(E entity, E former, Models models) {
+    /** The entity with all merged fields, and the time of the newer one's last change. */
+    E merged(E entity, E newer, Models models) {
         RecordComponent[] components = type.type().getRecordComponents();
         @Nullable Object[] values = new Object[components.length];
         try {
@@ -127,11 +128,11 @@ record CarryRule<E extends Entity>(
                 values[i] = components[i].getType() == Entity.Meta.class
                         ? merged(
                                 entity.meta(),
-                                former.meta(),
-                                new Values<>(entity.meta().tags(), former.meta().tags(), entity, former, models))
+                                newer.meta(),
+                                new Values<>(entity.meta().tags(), newer.meta().tags(), entity, newer, models))
                         : merged(
                                 components[i].getName(),
-                                new Values<>(read.invoke(entity), read.invoke(former), entity, former, models));
+                                new Values<>(read.invoke(entity), read.invoke(newer), entity, newer, models));
             }
             return type.type()
                     .getConstructor(
@@ -142,11 +143,11 @@ record CarryRule<E extends Entity>(
         }
     }
 
-    private Entity.Meta merged(Entity.Meta meta, Entity.Meta former, Values<E> tags) {
-        return meta.updated(former.updatedAt(), former.tags().equals(merged(TAGS, tags)) ? former.tags() : meta.tags());
+    private Entity.Meta merged(Entity.Meta meta, Entity.Meta newer, Values<E> tags) {
+        return meta.updated(newer.updatedAt(), newer.tags().equals(merged(TAGS, tags)) ? newer.tags() : meta.tags());
     }
 
     private @Nullable Object merged(String field, Values<E> values) {
-        return fields.getOrDefault(field, Values::restored).of(values);
+        return fields.getOrDefault(field, Values::backupValue).of(values);
     }
 }

@@ -7,6 +7,7 @@ import static io.zitipekko.node.controller.CarryRule.TAGS;
 
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.EdgeRouterPolicy;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
@@ -87,9 +88,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A restore must not give back access that was removed after the backup. So it compares the backup with the <i>former data</i>: the data
- * that the restore replaces, which is <b>newer</b> than the backup. For each type of entity, a {@link CarryRule} here gives each
- * difference an outcome:
+ * A restore must not give back access that was removed after the backup. So it compares the backup with the <i>newer</i> data
+ * that it replaces. For each type of entity, a {@link CarryRule} here gives each difference an outcome:
  *
  * <ul>
  *   <li>{@code CARRY_OVER}: the later change is applied again. A deleted identity stays deleted.
@@ -98,7 +98,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * {@code ifDeleted} and {@code ifCreated} are about what happened after the backup. The other calls of a rule say which value a changed
- * field gets: the backup's, the former data's, the stricter of the two, or a merge. A change of any field that a rule does not name needs a confirmation.
+ * field gets: the backup's, the newer data's, the stricter of the two, or a merge. A change of any field that a rule does not name needs a confirmation.
  */
 final class CarryRules {
     /** Applied in this order. People come first, because a change of a person also changes their devices. */
@@ -142,23 +142,17 @@ final class CarryRules {
                                 person.blocked() || People.loggedOutAt(person).isAfter(Instant.MIN)))
                         .stricterOf("loginGroups", "scimGroups", "localGroups", "active")
                         .setIfEither("revokedAt")
-                        .fromFormer("subject", "email", "displayName", "userName", "scimId", "profile", TAGS),
-                grantsAccess(Groups.TYPE).fromFormer("name", "externalId"),
+                        .fromNewer("subject", "email", "displayName", "userName", "scimId", "profile", TAGS),
+                grantsAccess(Groups.TYPE).fromNewer("name", "externalId"),
                 deniesAccess(RevokedAccounts.TYPE).fromBackup("name", "email", "revokedAt", TAGS),
                 grantsAccess(Identities.TYPE)
-                        // A new identity that was then disabled is kept. Otherwise its CA or signer could enroll it
-                        // again.
-                        .ifCreated((identity, models) -> carryOverIf(identity.disabled(Instant.MAX)
-                                && identity.type().equals(Identities.TYPE_DEFAULT)
-                                && models.former()
-                                        .get(Devices.TYPE, identity.id())
-                                        .isEmpty()))
+                        .ifCreated((identity, models) -> carryOverIf(couldEnrollAgain(identity, models)))
                         .stricterOf("admin", "permissions", "roleAttributes")
                         .merging(
-                                values -> isDisabledLonger(values) ? values.former() : values.restored(),
+                                values -> isDisabledLonger(values) ? values.newerValue() : values.backupValue(),
                                 "disabledAt",
                                 "disabledUntil")
-                        .fromFormer("externalId", TAGS)
+                        .fromNewer("externalId", TAGS)
                         .fromBackup(
                                 "name",
                                 "appData",
@@ -167,30 +161,37 @@ final class CarryRules {
                                 "serviceHostingCosts",
                                 "serviceHostingPrecedences"),
                 grantsAccess(Devices.TYPE)
+                        // The rule of its identity decides about a deleted device.
                         .ifDeleted(HARMLESS)
-                        // A device that was revoked by itself must stay so when its person is let in again.
-                        .merging(
-                                values -> Devices.isRevoked(
-                                                values.models().former(),
-                                                values.entity().id())
-                                        ? null
-                                        : values.restored(),
-                                "suspendedAt")
+                        .merging(CarryRules::suspension, "suspendedAt")
                         .fromBackup("invitation", "loggedOutAt")
-                        .fromFormer(TAGS),
+                        .fromNewer(TAGS),
                 deniesAccess(Logouts.TYPE)
-                        .ifCreated((logout, models) -> carryOverIf(has(models, Identities.TYPE, logout.id())))
-                        .fromFormer("at", "reason"));
+                        .ifCreated((logout, models) ->
+                                carryOverIf(existsAfterRestore(models, Identities.TYPE, logout.id())))
+                        .fromNewer("at", "reason"));
     }
 
-    /** Whether the former data disables it for longer. That does not count if only its person is blocked, which carries over by itself. */
+    /** Whether it is disabled, and its CA or signer would enroll it anew if it were lost. A person's device needs that person's login. */
+    private static boolean couldEnrollAgain(Identity identity, Models models) {
+        return identity.disabledAt() != null
+                && identity.type().equals(Identities.TYPE_DEFAULT)
+                && models.newer().get(Devices.TYPE, identity.id()).isEmpty();
+    }
+
+    /** A suspended device is enabled again with its person. One that was revoked by itself must not be, so it loses that mark. */
+    private static @Nullable Object suspension(Values<Device> values) {
+        return Devices.isRevoked(values.models().newer(), values.backupEntity().id()) ? null : values.backupValue();
+    }
+
+    /** Whether the newer data disables it for longer. That does not count if only its person is blocked, which carries over by itself. */
     private static boolean isDisabledLonger(Values<Identity> values) {
-        ModelView former = values.models().former();
-        Identity identity = values.formerEntity();
+        ModelView newer = values.models().newer();
+        Identity identity = values.newerEntity();
         boolean suspended =
-                Devices.owner(former, identity.id()).filter(Person::blocked).isPresent()
-                        && !Devices.isRevoked(former, identity.id());
-        return !suspended && disabledUntil(identity).isAfter(disabledUntil(values.entity()));
+                Devices.owner(newer, identity.id()).filter(Person::blocked).isPresent()
+                        && !Devices.isRevoked(newer, identity.id());
+        return !suspended && disabledUntil(identity).isAfter(disabledUntil(values.backupEntity()));
     }
 
     private static Instant disabledUntil(Identity identity) {
@@ -201,17 +202,17 @@ final class CarryRules {
 
     private static List<CarryRule<?>> credentials() {
         return List.of(
-                grantsAccess(Enrollments.TYPE).fromFormer("token", "jwt", "expiresAt", "username", TAGS),
+                grantsAccess(Enrollments.TYPE).fromNewer("token", "jwt", "expiresAt", "username", TAGS),
                 grantsAccess(Authenticators.TYPE)
                         .ifCreated((authenticator, models) ->
                                 carryOverIf(replacesAnother(authenticator.identityId(), models)))
-                        .fromFormer("credential", TAGS),
+                        .fromNewer("credential", TAGS),
                 grantsAccess(Mfas.TYPE)
                         .ifCreated((mfa, models) -> carryOverIf(
                                 mfa.identityId() != null
-                                        ? has(models, Identities.TYPE, mfa.identityId())
-                                        : has(models, People.TYPE, mfa.personId())))
-                        .fromFormer(
+                                        ? existsAfterRestore(models, Identities.TYPE, mfa.identityId())
+                                        : existsAfterRestore(models, People.TYPE, mfa.personId())))
+                        .fromNewer(
                                 "identityId",
                                 "personId",
                                 "verified",
@@ -220,16 +221,16 @@ final class CarryRules {
                                 "lastStep",
                                 "lastUse",
                                 TAGS),
-                grantsAccess(Accounts.TYPE).fromFormer("password", "totpSecret", "linkHash", "linkExpiresAt", TAGS),
+                grantsAccess(Accounts.TYPE).fromNewer("password", "totpSecret", "linkHash", "linkExpiresAt", TAGS),
                 grantsAccess(SshKeys.TYPE).fromBackup("name"),
-                grantsAccess(SshHosts.TYPE).fromFormer("key", "users"),
+                grantsAccess(SshHosts.TYPE).fromNewer("key", "users"),
                 grantsAccess(EnrollmentKeys.TYPE)
                         .stricterOf("roleAttributes", "expiresAt")
-                        .fromFormer("maxUses", "uses", "secretHash")
+                        .fromNewer("maxUses", "uses", "secretHash")
                         .fromBackup("name"),
                 grantsAccess(JoinRules.TYPE),
                 // A new SCIM token also restricts: only the people whom the provider has pushed may then join.
-                grantsAccess(ScimTokens.TYPE).ifCreated(CONFIRM).fromFormer("secretHash", TAGS),
+                grantsAccess(ScimTokens.TYPE).ifCreated(CONFIRM).fromNewer("secretHash", TAGS),
                 grantsAccess(Cas.TYPE)
                         .stricterOf(
                                 "verified",
@@ -239,25 +240,24 @@ final class CarryRules {
                                 "identityRoles")
                         .fromBackup("name", "verificationToken", "identityNameFormat"),
                 grantsAccess(ExternalJwtSigners.TYPE)
-                        .ifDeleted((signer, models) -> has(
-                                        models,
-                                        SsoProviders.TYPE,
-                                        new SsoProviderId(signer.id().value()))
-                                ? HARMLESS
-                                : CARRY_OVER)
+                        // The signer of an SSO provider shares its fate, which needs a confirmation.
+                        .ifDeleted((signer, models) -> carryOverIf(!existsAfterRestore(
+                                models,
+                                SsoProviders.TYPE,
+                                new SsoProviderId(signer.id().value()))))
                         .stricterOf("enabled", "enrollToCertEnabled", "enrollToTokenEnabled")
-                        .fromFormer("certPem", "kid")
+                        .fromNewer("certPem", "kid")
                         .fromBackup("name"),
-                grantsAccess(Webhooks.TYPE).fromFormer("url", "secret").fromBackup("name", "format", "events"),
+                grantsAccess(Webhooks.TYPE).fromNewer("url", "secret").fromBackup("name", "format", "events"),
                 grantsAccess(WebSecrets.TYPE)
                         .ifDeleted((secret, models) -> carryOverIf(!isDeletedService(secret.id(), models)))
-                        .fromFormer("secret")
+                        .fromNewer("secret")
                         .fromBackup("name"),
                 grantsAccess(WebKeys.TYPE)
                         .ifDeleted((key, models) -> carryOverIf(!isDeletedService(key.id(), models)))
-                        .ifCreated((key, models) -> carryOverIf(has(models, Services.TYPE, key.id())))
-                        .fromFormer("secret"),
-                deniesAccess(KeyReplacements.TYPE).fromFormer("generation"),
+                        .ifCreated((key, models) -> carryOverIf(existsAfterRestore(models, Services.TYPE, key.id())))
+                        .fromNewer("secret"),
+                deniesAccess(KeyReplacements.TYPE).fromNewer("generation"),
                 deniesAccess(RetiredKeys.TYPE),
                 deniesAccess(SpentTokens.TYPE),
                 // The restore ends all tokens that exist. Only a revocation without a time also ends later ones.
@@ -265,9 +265,9 @@ final class CarryRules {
                         .ifCreated((revocation, _) -> carryOverIf(
                                 revocation.type() == Revocation.Type.IDENTITY && revocation.issuedBefore() == null))
                         .merging(
-                                values -> values.formerEntity().issuedBefore() == null
-                                        ? values.former()
-                                        : values.restored(),
+                                values -> values.newerEntity().issuedBefore() == null
+                                        ? values.newerValue()
+                                        : values.backupValue(),
                                 "issuedBefore",
                                 "expiresAt")
                         .fromBackup("type", "identityId", "spared", TAGS));
@@ -276,14 +276,14 @@ final class CarryRules {
     /** Whether the identity has enrolled since the backup, or has a credential in place of a deleted one. */
     private static boolean replacesAnother(IdentityId identity, Models models) {
         ModelView backup = models.backup();
-        return has(models, Identities.TYPE, identity)
+        return existsAfterRestore(models, Identities.TYPE, identity)
                 && (backup.get(Identities.TYPE, identity).isEmpty()
                         || backup.findAll(Enrollments.TYPE, Enrollments.BY_IDENTITY, identity).stream()
-                                .anyMatch(old -> models.former()
+                                .anyMatch(old -> models.newer()
                                         .get(Enrollments.TYPE, old.id())
                                         .isEmpty())
                         || backup.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, identity).stream()
-                                .anyMatch(old -> models.former()
+                                .anyMatch(old -> models.newer()
                                         .get(Authenticators.TYPE, old.id())
                                         .isEmpty()));
     }
@@ -293,7 +293,7 @@ final class CarryRules {
                 grantsAccess(EdgeRouters.TYPE)
                         .stricterOf("roleAttributes", "tunnelerEnabled")
                         .setIfEither("disabled", "noTraversal")
-                        .fromFormer(
+                        .fromNewer(
                                 "verified",
                                 "fingerprint",
                                 "certPem",
@@ -306,16 +306,17 @@ final class CarryRules {
                 grantsAccess(TrustedRouters.TYPE).fromBackup("controller"),
                 grantsAccess(Fleets.TYPE)
                         .stricterOf("roleAttributes")
-                        .fromFormer("limit", "expiresAt", "token", "allowedNames")
+                        .fromNewer("limit", "expiresAt", "token", "allowedNames")
                         .fromBackup("name", "rollout"),
                 grantsAccess(OwnEnds.TYPE)
-                        .ifCreated(
-                                (mark, models) -> carryOverIf(has(models, Authenticators.TYPE, mark.authenticatorId())
-                                        || has(models, EdgeRouters.TYPE, mark.routerId()))),
+                        .ifCreated((mark, models) ->
+                                carryOverIf(existsAfterRestore(models, Authenticators.TYPE, mark.authenticatorId())
+                                        || existsAfterRestore(models, EdgeRouters.TYPE, mark.routerId()))),
                 // The recovery of a restored cluster removes the members that the backup knows, except the restored
                 // one.
                 deniesAccess(RemovedControllers.TYPE)
-                        .ifCreated((removed, models) -> carryOverIf(!has(models, Controllers.TYPE, removed.id())))
+                        .ifCreated((removed, models) ->
+                                carryOverIf(!existsAfterRestore(models, Controllers.TYPE, removed.id())))
                         .fromBackup("beingAdded", TAGS));
     }
 
@@ -326,6 +327,7 @@ final class CarryRules {
                         .ifDeleted(CONFIRM)
                         .stricterOf("roleAttributes")
                         .fromBackup("name", "terminatorStrategy", "maxIdleTimeMillis"),
+                // A config alone gives no access. Its use by a service is a change of that service.
                 grantsAccess(Configs.TYPE).ifDeleted(HARMLESS).fromBackup("name"),
                 grantsAccess(Terminators.TYPE)
                         .ifDeleted(
@@ -338,30 +340,36 @@ final class CarryRules {
                                 (policy, _) -> policy.postureCheckRoles().isEmpty() || ServicePolicies.isOfGrant(policy)
                                         ? HARMLESS
                                         : CONFIRM)
-                        .merging(values -> roles(values, ServicePolicy::semantic, Identities.TYPE), "identityRoles")
-                        .merging(values -> roles(values, ServicePolicy::semantic, Services.TYPE), "serviceRoles")
+                        .merging(
+                                values -> intersectRoles(values, ServicePolicy::semantic, Identities.TYPE),
+                                "identityRoles")
+                        .merging(
+                                values -> intersectRoles(values, ServicePolicy::semantic, Services.TYPE),
+                                "serviceRoles")
                         .fromBackup("name"),
                 grantsAccess(EdgeRouterPolicies.TYPE)
                         .ifDeleted((policy, models) -> ofDeletedPolicy(policy, List.of(), models))
-                        .merging(values -> roles(values, EdgeRouterPolicy::semantic, Identities.TYPE), "identityRoles")
                         .merging(
-                                values -> roles(values, EdgeRouterPolicy::semantic, EdgeRouters.TYPE),
+                                values -> intersectRoles(values, EdgeRouterPolicy::semantic, Identities.TYPE),
+                                "identityRoles")
+                        .merging(
+                                values -> intersectRoles(values, EdgeRouterPolicy::semantic, EdgeRouters.TYPE),
                                 "edgeRouterRoles")
                         .fromBackup("name"),
                 grantsAccess(ServiceEdgeRouterPolicies.TYPE)
                         .ifDeleted((policy, models) -> ofDeletedPolicy(policy, policy.serviceRoles(), models))
                         .merging(
-                                values -> roles(values, ServiceEdgeRouterPolicy::semantic, Services.TYPE),
+                                values -> intersectRoles(values, ServiceEdgeRouterPolicy::semantic, Services.TYPE),
                                 "serviceRoles")
                         .merging(
-                                values -> roles(values, ServiceEdgeRouterPolicy::semantic, EdgeRouters.TYPE),
+                                values -> intersectRoles(values, ServiceEdgeRouterPolicy::semantic, EdgeRouters.TYPE),
                                 "edgeRouterRoles")
                         .fromBackup("name"),
                 grantsAccess(RequestPolicies.TYPE)
                         .ifDeleted((policy, models) -> ofDeletedPolicy(policy, policy.serviceRoles(), models))
-                        .merging(values -> roles(values, _ -> Semantic.ANY_OF, Services.TYPE), "serviceRoles")
+                        .merging(values -> intersectRoles(values, _ -> Semantic.ANY_OF, Services.TYPE), "serviceRoles")
                         .merging(
-                                values -> roles(values, _ -> Semantic.ANY_OF, Identities.TYPE),
+                                values -> intersectRoles(values, _ -> Semantic.ANY_OF, Identities.TYPE),
                                 "requesterRoles",
                                 "approverRoles")
                         .stricterOf("maxDurationSeconds")
@@ -383,28 +391,30 @@ final class CarryRules {
                 : CARRY_OVER;
     }
 
-    /** Merges a policy's list of roles, so that it selects only what both the backup's list and the former one select. */
-    private static <E> @Nullable Object roles(
+    /** Merges a policy's list of roles, so that it selects only what both the backup's list and the newer one select. */
+    private static <E> @Nullable Object intersectRoles(
             Values<E> values, Function<E, Semantic> semantic, EntityType<?> selected) {
-        List<String> restored = texts(values.restored());
-        List<String> former = texts(values.former());
-        if (semantic.apply(values.entity()) != semantic.apply(values.formerEntity())
-                || former.contains(RoleExpression.ALL)) {
-            return restored;
+        List<String> backup = texts(values.backupValue());
+        List<String> newer = texts(values.newerValue());
+        // A changed semantic needs a confirmation anyway.
+        if (semantic.apply(values.backupEntity()) != semantic.apply(values.newerEntity())
+                || newer.contains(RoleExpression.ALL)) {
+            return backup;
         }
-        if (restored.contains(RoleExpression.ALL)) {
-            return former.stream()
+        if (backup.contains(RoleExpression.ALL)) {
+            return newer.stream()
                     .filter(role -> !role.startsWith("@")
-                            || has(values.models(), selected, selected.idOf().apply(role.substring(1))))
+                            || existsAfterRestore(
+                                    values.models(), selected, selected.idOf().apply(role.substring(1))))
                     .toList();
         }
         // With AllOf, each further attribute selects less. So if both lists have attributes, the result needs them all.
-        boolean joinsAttributes = semantic.apply(values.entity()) == Semantic.ALL_OF
-                && restored.stream().anyMatch(CarryRules::isAttribute)
-                && former.stream().anyMatch(CarryRules::isAttribute);
-        Set<String> inFormer = Set.copyOf(former);
+        boolean joinsAttributes = semantic.apply(values.backupEntity()) == Semantic.ALL_OF
+                && backup.stream().anyMatch(CarryRules::isAttribute)
+                && newer.stream().anyMatch(CarryRules::isAttribute);
+        Set<String> inNewer = Set.copyOf(newer);
         Predicate<String> stays = role -> {
-            if (inFormer.contains(role)) {
+            if (inNewer.contains(role)) {
                 return true;
             }
             if (isAttribute(role)) {
@@ -413,8 +423,8 @@ final class CarryRules {
             // A deleted service keeps its place, because its return needs a confirmation anyway.
             return selected == Services.TYPE && isDeletedService(new ServiceId(role.substring(1)), values.models());
         };
-        Stream<String> added = joinsAttributes ? former.stream().filter(CarryRules::isAttribute) : Stream.empty();
-        return Stream.concat(restored.stream().filter(stays), added).distinct().toList();
+        Stream<String> added = joinsAttributes ? newer.stream().filter(CarryRules::isAttribute) : Stream.empty();
+        return Stream.concat(backup.stream().filter(stays), added).distinct().toList();
     }
 
     private static boolean isAttribute(String role) {
@@ -430,17 +440,18 @@ final class CarryRules {
         return List.of(
                 // A deleted policy had no identities left, and their moves count as changes of the identities.
                 grantsAccess(AuthPolicies.TYPE).ifDeleted(HARMLESS).fromBackup("name"),
-                CarryRule.of(SsoProviders.TYPE).fromFormer("clientSecret").fromBackup("name"),
+                CarryRule.of(SsoProviders.TYPE).fromNewer("clientSecret").fromBackup("name"),
                 deniesAccess(StrictModes.TYPE),
                 deniesAccess(VouchingModes.TYPE),
                 grantsAccess(DirectModes.TYPE));
     }
 
     private static boolean isDeletedService(EntityId service, Models models) {
-        return models.former().get(Services.TYPE, service).isEmpty();
+        return models.newer().get(Services.TYPE, service).isEmpty();
     }
 
-    private static boolean has(Models models, EntityType<?> type, @Nullable EntityId id) {
+    /** Whether it is in the backup, with what earlier rules have carried over. That is why the order of the rules matters. */
+    private static boolean existsAfterRestore(Models models, EntityType<?> type, @Nullable EntityId id) {
         return id != null && models.current().get(type, id).isPresent();
     }
 }

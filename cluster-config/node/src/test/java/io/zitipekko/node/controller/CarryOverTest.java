@@ -172,6 +172,20 @@ class CarryOverTest {
     }
 
     @Test
+    void somebodyWhoJoinedAndWasDisabledForAWhileStaysOutForThatTime() {
+        commit(
+                Samples.put(Samples.identity("camera").withDisabled(LATER, LATER.plusSeconds(3600))),
+                Samples.put(Samples.certificate("of-its-ca", "camera")));
+
+        assertThat(restore()).isEmpty();
+
+        assertThat(Verdicts.ofNextLogin(restored, new IdentityId("camera"), LATER)
+                        .cause())
+                .contains(EndCause.IDENTITY_DISABLED);
+        assertThat(restored(Authenticators.TYPE, "of-its-ca")).isPresent();
+    }
+
+    @Test
     void aPasswordThatALaterProviderHasTurnedOffStaysOff() {
         commit(Samples.put(SsoProviders.TYPE, SampleProviders.named("company").withAdminGroup("admins")));
         CarryOver carry = new CarryOver(backup);
