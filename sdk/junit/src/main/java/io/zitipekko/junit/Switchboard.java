@@ -71,6 +71,10 @@ final class Switchboard {
 
     private final List<Host> hosts = new CopyOnWriteArrayList<>();
     private final Set<Circuit> circuits = ConcurrentHashMap.newKeySet();
+    /** The dials that wait in a host's queue, which drops them silently when its stream ends. */
+    private final Map<AcceptedDial, Host> queued = new ConcurrentHashMap<>();
+
+    private final Map<List<?>, AtomicLong> turns = new ConcurrentHashMap<>();
     private final AtomicLong dialCount = new AtomicLong();
 
     Switchboard(ActorSystem system) {
@@ -133,8 +137,21 @@ final class Switchboard {
         Host host = new Host(access, service, options, queue, new CompletableFuture<>());
         hosts.add(host);
         var _ = host.whenUnbound().thenRun(() -> hosts.remove(host));
-        streamEnded.whenComplete((_, _) -> host.whenUnbound().complete(Done.done()));
+        streamEnded.whenComplete((_, _) -> {
+            host.whenUnbound().complete(Done.done());
+            queued.forEach((dial, its) -> {
+                if (its.equals(host)) {
+                    dequeued(dial).refusal().accept("the host has stopped listening");
+                }
+            });
+        });
         return CompletableFuture.completedFuture(host);
+    }
+
+    /** Call it for each dial that leaves a host's queue. */
+    AcceptedDial dequeued(AcceptedDial dial) {
+        queued.remove(dial);
+        return dial;
     }
 
     private void requireService(String service) {
@@ -153,7 +170,7 @@ final class Switchboard {
                     "service '" + service + "': no policy lets this identity dial it");
         }
         long number = dialCount.incrementAndGet();
-        Host host = choose(service, options, number);
+        Host host = choose(service, options);
         Caller hostIdentity = host.access().identity();
         if (options.host()
                 .filter(name -> !name.equals(hostIdentity.identityName()))
@@ -180,7 +197,8 @@ final class Switchboard {
                                 service, ROUTER, details.circuitId(), true, true, Optional.of(verified))));
     }
 
-    private Host choose(String service, DialOptions options, long number) {
+    /** The hosts of one service and instance take turns. */
+    private Host choose(String service, DialOptions options) {
         List<Host> fitting = hosts.stream()
                 .filter(host -> host.service().equals(service)
                         && host.options().instance().equals(options.instance()))
@@ -188,7 +206,9 @@ final class Switchboard {
         if (fitting.isEmpty()) {
             throw new ZitiException(ZitiException.Kind.NO_HOST, "service '" + service + "' has no host");
         }
-        return fitting.get((int) (number % fitting.size()));
+        long turn = turns.computeIfAbsent(List.of(service, options.instance()), _ -> new AtomicLong())
+                .incrementAndGet();
+        return fitting.get((int) (turn % fitting.size()));
     }
 
     /** Completes when the host has accepted. */
@@ -219,7 +239,9 @@ final class Switchboard {
                 framing -> Flow.fromGraph(new MemoryStage<>(framing, accept))
                         .mapMaterializedValue(_ -> NotUsed.getInstance()),
                 refusal);
+        queued.put(dial, host);
         if (!host.dials().offer(dial).isEnqueued()) {
+            queued.remove(dial);
             refusal.accept("too many dials are waiting for the application");
         } else if (host.options().decidesItself()) {
             Timers.of(system).once(ACCEPT_TIMEOUT, () -> refusal.accept("the application did not respond in time"));

@@ -2,6 +2,7 @@ package io.zitipekko.stacks;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -21,6 +22,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.stream.KillSwitches;
+import org.apache.pekko.stream.javadsl.Keep;
+import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -74,6 +78,43 @@ final class InMemoryNetworkIT extends NetworkContract {
     @Test
     void aRoleThatIsWrittenAsInAPolicyIsRefused() {
         assertThatThrownBy(() -> network.identity("alice", "#billing")).hasMessageContaining("expected: 'billing'");
+    }
+
+    @Test
+    void theHostsOfAServiceTakeTurnsWhateverElseIsDialed() throws Exception {
+        addService("other", "billing");
+        try (ServerSocket one = host.listen(service);
+                ServerSocket two = identity("second-host").listen(service);
+                ServerSocket _ = host.listen("other")) {
+            for (String dialed : List.of(service, "other", service, "other")) {
+                client.dial(dialed).close();
+            }
+
+            for (ServerSocket each : List.of(one, two)) {
+                each.setSoTimeout(30_000);
+                assertThatCode(() -> each.accept().close()).doesNotThrowAnyException();
+            }
+        }
+    }
+
+    @Test
+    void aDialThatItsHostNeverTakesEndsWithTheHostsStream() throws Exception {
+        var hosting = host.context()
+                .bind(service)
+                .viaMat(KillSwitches.single(), Keep.both())
+                .to(Sink.never())
+                .run(SYSTEM);
+        Stack.await(hosting.first());
+        List<Socket> dials = new ArrayList<>();
+        // More than the stages before the sink can hold.
+        while (dials.size() < 32) {
+            dials.add(client.dial(service));
+        }
+
+        hosting.second().shutdown();
+
+        dials.getLast().setSoTimeout(30_000);
+        assertThatThrownBy(() -> dials.getLast().getInputStream().read()).hasMessageContaining("stopped listening");
     }
 
     @Test
