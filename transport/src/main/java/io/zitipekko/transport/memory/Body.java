@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>It calls {@link #toByteString}. The array then leaves the pool, so code that knows nothing of the pool is safe.
  * </ul>
  *
+ * <p>At the last release, the pool wipes the plain text in the array. This class tracks how far that reaches, and
+ * {@link #markEncrypted} saves the wipe.
+ *
  * <p>A second holder, such as the queue of a socket beside the buffer for retransmissions, gets a body of its own from
  * {@link #share}. The array is free when the last one is released. After a release, any use of the bytes throws.
  * A body that is not pooled needs none of this care, and allows all of it. Not thread-safe.
@@ -52,7 +55,7 @@ public final class Body {
     /** Pooled if the length suits the pool. Fill it through {@link #writable}, and {@link #narrow} it to what was filled. */
     public static Body allocate(int length) {
         BufferPool.Size size = BufferPool.sizeFor(length);
-        return size == null ? allocateUnpooled(length) : in(size.take(), BufferPool.MARGIN, length);
+        return size == null ? allocateUnpooled(length) : pooledView(size.take(), BufferPool.MARGIN, length);
     }
 
     /** Like {@link #allocate}, for bytes that an application will get. */
@@ -90,7 +93,7 @@ public final class Body {
     }
 
     /** The same bytes, copied to a smaller array if this one is much too long for them. Takes this body over. */
-    public Body shrink() {
+    public Body inFittingArray() {
         requireOwned();
         if (buffer == null || buffer.size == BufferPool.sizeFor(size())) {
             return this;
@@ -100,7 +103,7 @@ public final class Body {
         return copy;
     }
 
-    private static Body in(BufferPool.Buffer buffer, int offset, int length) {
+    private static Body pooledView(BufferPool.Buffer buffer, int offset, int length) {
         buffer.plainUntil = Math.max(buffer.plainUntil, offset + length);
         return new Body(ByteString.fromArrayUnsafe(buffer.array, offset, length), buffer.array, offset, buffer);
     }
@@ -117,7 +120,7 @@ public final class Body {
         return buffer != null;
     }
 
-    /** Whether these bytes are one whole message of libsodium. The other end checks those, so a direct path may send them outside TLS. */
+    /** Whether these bytes are one whole end-to-end encrypted message. The receiver authenticates it, so a direct path may send it outside TLS. */
     public boolean isSealed() {
         return sealed;
     }
@@ -131,12 +134,14 @@ public final class Body {
     /** Says that these bytes are cipher text of any kind, such as TLS records. If the array holds nothing else, the pool need not wipe it. */
     public void markEncrypted() {
         requireOwned();
-        if (buffer != null
-                && buffer.hasOneHolder()
-                && offset <= BufferPool.MARGIN
-                && offset + size() >= buffer.plainUntil) {
+        if (buffer != null && buffer.hasOneHolder() && coversAllPlainText(buffer)) {
             buffer.plainUntil = 0;
         }
+    }
+
+    /** Plain text never lies in the array's margin, which is only for a cipher's header. */
+    private boolean coversAllPlainText(BufferPool.Buffer pooled) {
+        return offset <= BufferPool.MARGIN && offset + size() >= pooled.plainUntil;
     }
 
     /** The bytes, valid only until the release. */
@@ -206,7 +211,7 @@ public final class Body {
             return allocate(length);
         }
         own.hold();
-        return in(own, start, length);
+        return pooledView(own, start, length);
     }
 
     /** The same bytes, for waiting in a queue: a slice of a caller's ByteString may be copied, so that it does not pin the rest. Takes this body over. */
@@ -215,6 +220,7 @@ public final class Body {
         return array != null ? this : of(OwnBytes.of(bytes));
     }
 
+    /** Ends this ownership. Does nothing if the body is not pooled. */
     public void release() {
         requireOwned();
         if (buffer != null) {

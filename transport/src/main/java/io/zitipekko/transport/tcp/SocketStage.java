@@ -311,7 +311,7 @@ public final class SocketStage
                     bytes.markEncrypted();
                 }
                 // TLS uses its records up at once, but plain bytes may wait for an acknowledgement.
-                push(out, Loans.lend(tuned ? bytes : bytes.shrink()));
+                push(out, Loans.lend(tuned ? bytes : bytes.inFittingArray()));
                 if (writeFailure != null) {
                     scheduleOnce(Timer.READER, lastBytesTimeout.orElse(LAST_READ_TIMEOUT));
                 }

@@ -76,7 +76,7 @@ class BodyTest {
                 body::writable,
                 body::share,
                 body::toByteString,
-                body::shrink,
+                body::inFittingArray,
                 body::compact,
                 body::markEncrypted,
                 body::markSealed)) {

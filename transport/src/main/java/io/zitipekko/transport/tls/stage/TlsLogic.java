@@ -319,12 +319,16 @@ final class TlsLogic extends TimerGraphStageLogic {
                 break;
             }
         }
+        if (room != null) {
+            // All of it, because the pool would wipe the whole array for the sake of its unused end.
+            room.markEncrypted();
+        }
         Body records = filled(room, cipher);
         if (records != null) {
             if (phase == Phase.HANDSHAKE && !client) {
                 serverHello.read(records.peek().asByteBuffer());
             }
-            records.markEncrypted();
+
             send(records);
         }
         return records != null || phase != before;
