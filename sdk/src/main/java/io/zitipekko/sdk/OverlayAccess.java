@@ -81,7 +81,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A context's access to a real network. It creates the parts that do the work, connects them with each other, and closes them. The state
  * is theirs: {@link SessionKeeper} has the login, {@link EdgeChannels} the connections to routers, and {@link ServiceCatalog} the services.
- * This class itself keeps only the bindings, to unbind them when it closes. {@link OverlayLogin} creates it. Thread-safe.
+ * This class itself keeps only what it must end when it closes: the bindings and the certificate's renewal. {@link OverlayLogin} creates it. Thread-safe.
  */
 final class OverlayAccess implements NetworkAccess {
     private static final Logger LOG = LoggerFactory.getLogger(OverlayAccess.class);
@@ -225,6 +225,7 @@ final class OverlayAccess implements NetworkAccess {
                 LOG.warn("not logged in yet: {}", Explanation.of(failure));
                 return this;
             }
+            // The other parts start only when they are used.
             stopWatchingRetirements.run();
             channels.close();
             keeper.close();

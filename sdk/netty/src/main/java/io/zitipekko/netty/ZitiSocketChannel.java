@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A connection of the SDK as a channel. It behaves like Netty's own: it reads only on demand, and a full connection leaves writes in
- * the outbound buffer. The SDK's threads only wake the event loop, which owns all other state.
+ * the outbound buffer. The SDK's threads only read the volatile flags and wake the event loop, which owns all other state.
  */
 final class ZitiSocketChannel extends AbstractChannel implements SocketChannel {
     private static final ChannelMetadata METADATA = new ChannelMetadata(false, 16);

@@ -33,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out when a context's services or its identity may have changed, and tells {@link Watches}, which reads them again for the
+ * Finds out when a context's services or its identity may have changed, and sends {@link Watches} a {@link Hint} of what to read again for the
  * application's streams. There are two sources:
  *
  * <ul>
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  *       one does, and only guard against a router that has lost its controllers.
  * </ul>
  *
- * Every few minutes, a poll is also a <i>review</i>: it looks for a better router.
+ * Every few minutes, a poll is also a <i>review</i>: it lists the routers again, and switches unless the present one pushes and is online.
  *
  * <pre>
  *              a router is found               it pushes its complete state
@@ -70,7 +70,7 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
             SessionKeeper keeper,
             ServiceCatalog catalog,
             EdgeChannels channels,
-            RouterReturn returning,
+            RouterReturn reconnectPacer,
             Consumer<Hint> hints,
             Consumer<Optional<SshVersion>> ssh) {}
 
@@ -98,9 +98,9 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
     /**
      * A controller has listed the identity's routers.
      *
-     * @param handled see {@link #ask}
+     * @param handled see {@link #tellAndAwait}
      */
-    private record Listed(boolean none, CompletableFuture<Void> handled) implements Command {}
+    private record RoutersListed(boolean isEmpty, CompletableFuture<Void> handled) implements Command {}
 
     /** A channel to one of these routers is open. */
     private record Found(EdgeChannel channel, List<EdgeRouterDetail> among, CompletableFuture<Void> handled)
@@ -143,7 +143,7 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
     /** Only the pushes of this subscription count. */
     private @Nullable Subscription subscription;
 
-    /** The index in the subscription's last lastNoticeIndex; empty if its router has sent none. */
+    /** The index in the subscription's last notice; empty if its router has sent none. */
     private OptionalLong lastNoticeIndex = OptionalLong.empty();
 
     /** The controller's time of the last change; null until the first poll has ended. */
@@ -192,7 +192,7 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
                 .onMessage(PollAllowed.class, _ -> onPollAllowed())
                 .onMessage(Polled.class, this::onPolled)
                 .onMessage(PollFailed.class, this::onPollFailed)
-                .onMessage(Listed.class, this::onListed)
+                .onMessage(RoutersListed.class, this::onListed)
                 .onMessage(Found.class, this::onFound)
                 .onMessage(SearchEnded.class, _ -> onSearchEnded())
                 .onMessage(PathBack.class, _ -> onPathBack())
@@ -254,7 +254,7 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
 
     private void sendHint(boolean changed, boolean review) {
         // A poll shows only changes of services. So if the router sends no notices, each review reads the identity.
-        if (changed || schedule.isIdentityDue() || (review && lastNoticeIndex.isEmpty())) {
+        if (changed || schedule.isIdentityDue() || (review && !routerSendsNotices())) {
             schedule.identityRead();
             parts.hints().accept(changed ? Hint.ALL : Hint.IDENTITY);
         }
@@ -276,7 +276,7 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
     // The search for a router.
 
     private Behavior<Command> onPathBack() {
-        parts.returning().hasten();
+        parts.reconnectPacer().hasten();
         searchKnownRouters();
         return this;
     }
@@ -308,8 +308,8 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
         return this;
     }
 
-    private Behavior<Command> onListed(Listed listed) {
-        routerless = listed.none();
+    private Behavior<Command> onListed(RoutersListed listed) {
+        routerless = listed.isEmpty();
         if (routerless && state instanceof Reconnecting) {
             // Only a change can bring a router now.
             enter(new Polling());
@@ -321,12 +321,12 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
 
     private Behavior<Command> onFound(Found found) {
         EdgeChannel channel = found.channel();
-        boolean isPresent = state instanceof AtRouter present && present.channel() == channel;
-        boolean presentWorks = state instanceof Subscribed pushed
+        boolean isSameChannel = state instanceof AtRouter present && present.channel() == channel;
+        boolean presentStillPushes = state instanceof Subscribed pushed
                 && found.among().stream()
                         .anyMatch(router -> router.online()
                                 && router.name().equals(pushed.channel().router()));
-        if (!isPresent && !presentWorks) {
+        if (!isSameChannel && !presentStillPushes) {
             chosenFrom = found.among();
             use(channel);
         }
@@ -347,7 +347,9 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
 
     private Behavior<Command> onLost(Lost lost) {
         if (state instanceof AtRouter present && present.channel() == lost.channel()) {
-            // A loss before any push may mean that the router refuses our session. Only a controller can fix that.
+            // A router refuses a session by closing the channel before its complete state. If no router has ever
+            // pushed,
+            // silence counts as a refusal too. Only a controller can then help, so the actor polls.
             boolean hasRefused = state instanceof Connected
                     && (!schedule.wasEverPushed() || lost.channel().channel().isClosed());
             unsubscribe();
@@ -362,15 +364,15 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
         state = next;
         if (next instanceof Reconnecting) {
             schedule.routerLost();
-            parts.returning().begin(new ReconnectSteps(chosenFrom));
+            parts.reconnectPacer().begin(new ReconnectSteps(chosenFrom));
             awaitPollPermit();
         } else {
-            parts.returning().end();
+            parts.reconnectPacer().end();
         }
     }
 
     private void awaitPollPermit() {
-        parts.returning().turn().thenRun(() -> self.tell(new PollAllowed()));
+        parts.reconnectPacer().turn().thenRun(() -> self.tell(new PollAllowed()));
     }
 
     private Behavior<Command> onPollAllowed() {
@@ -443,8 +445,14 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
         Hint hint = pushedState.apply(changes);
         // There is nothing to compare the first state with. The next poll finds what has changed since the first list.
         if (!first && hint.concernsServices()) {
-            parts.hints().accept(new Hint(hint.services(), hint.all(), lastNoticeIndex.isEmpty(), push.modelIndex()));
+            boolean alsoIdentity = !routerSendsNotices();
+            parts.hints().accept(new Hint(hint.services(), hint.all(), alsoIdentity, push.modelIndex()));
         }
+    }
+
+    /** OpenZiti's routers send none. */
+    private boolean routerSendsNotices() {
+        return lastNoticeIndex.isPresent();
     }
 
     private void onNotice(Subscription.Notice told) {
@@ -482,22 +490,22 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
     private CompletionStage<List<EdgeRouterDetail>> listRouters() {
         return parts.catalog()
                 .edgeRouters()
-                .thenCompose(routers ->
-                        ask(handled -> new Listed(routers.isEmpty(), handled)).thenApply(_ -> routers));
+                .thenCompose(routers -> tellAndAwait(handled -> new RoutersListed(routers.isEmpty(), handled))
+                        .thenApply(_ -> routers));
     }
 
     private CompletionStage<Void> connectToOneOf(List<EdgeRouterDetail> routers) {
         return parts.keeper()
                 .session()
                 .thenCompose(session -> parts.channels().best(session, routers))
-                .thenCompose(channel -> ask(handled -> new Found(channel, routers, handled)));
+                .thenCompose(channel -> tellAndAwait(handled -> new Found(channel, routers, handled)));
     }
 
     /**
      * Sends a command, and completes when the actor has handled it. {@link RouterReturn} waits for that, because the command may end the
      * reconnection, which makes a further attempt needless.
      */
-    private CompletionStage<Void> ask(Function<CompletableFuture<Void>, Command> command) {
+    private CompletionStage<Void> tellAndAwait(Function<CompletableFuture<Void>, Command> command) {
         CompletableFuture<Void> handled = new CompletableFuture<>();
         self.tell(command.apply(handled));
         return handled;

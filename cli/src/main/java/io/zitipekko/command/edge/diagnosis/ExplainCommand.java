@@ -166,7 +166,7 @@ public final class ExplainCommand implements Callable<Integer> {
                 .filter(found -> !found.body().steps().isEmpty())
                 .map(Steps::of);
         if (machine.isPresent() || (ofUp && LocalTunneler.about().isEmpty())) {
-            return withShell(steps.after(machine.orElseGet(() -> withoutTunneler(service))), service);
+            return withShell(machine.orElseGet(() -> withoutTunneler(service)).followedBy(steps), service);
         }
         return steps.unchecked("whether other programs reach it. No tunneler intercepts it on this machine.");
     }

@@ -26,6 +26,11 @@ import org.apache.pekko.util.ByteString;
 public record DialSelection(String instance, String address) {
     public static final DialSelection DEFAULT = new DialSelection("", "");
 
+    /** A dial to this address, at any host. */
+    public static DialSelection at(String address) {
+        return new DialSelection("", address);
+    }
+
     /** The path of the operation that explains this dial. */
     public String explain(String service, boolean trial) {
         return "diagnosis/explain" + query(service) + "&address=" + encoded(address) + "&trial=" + trial;

@@ -87,12 +87,12 @@ public final class Steps {
         return this;
     }
 
-    /** Puts the steps of {@code earlier} before these, unless these have one of the same kind. */
-    public Steps after(Steps earlier) {
-        List<String> known = body.steps().stream().map(Step::step).toList();
-        Stream<Step> missing = earlier.body.steps().stream().filter(step -> !known.contains(step.step()));
-        body.steps(Stream.concat(missing, body.steps().stream()).toList());
-        return worsen(earlier.body.result());
+    /** Puts these steps before those of {@code later}, and returns that. Of two steps of the same kind, the later one stays. */
+    public Steps followedBy(Steps later) {
+        List<String> known = later.body.steps().stream().map(Step::step).toList();
+        Stream<Step> missing = body.steps().stream().filter(step -> !known.contains(step.step()));
+        later.body.steps(Stream.concat(missing, later.body.steps().stream()).toList());
+        return later.worsen(body.result());
     }
 
     public void service(String name) {

@@ -133,8 +133,13 @@ public final class TrialDial {
         return Optional.empty();
     }
 
+    /** The steps of a dial that sends TLS only if the port suggests it, and whose outcome nobody records. */
+    public Steps explainUnrecorded() {
+        return explain(false, _ -> {});
+    }
+
     /** Without a dial: the controller's steps, if they end with the offer to ask for the service. */
-    public Optional<Steps> offerToAsk() {
+    public Optional<Steps> offerAccessRequest() {
         // OpenZiti's controllers cannot explain, and a busy one refuses to. The caller has a true answer anyway.
         return Foreground.await(ziti.get(choice.explain(service, false))
                         .thenApply(answer -> Optional.of(new NetworkSteps(service).read(answer)))

@@ -35,6 +35,9 @@ import org.apache.pekko.util.ByteString;
  * <p>The class has no state of its own. Each request fills a mutable {@link Steps}. Blocks.
  */
 final class ExplainRequests {
+    /** An empty address means the service's first one. */
+    private static final String FIRST_ADDRESS = "";
+
     private final Tunneler tunneler;
     private final LoginProblems problems;
     private final MachineSteps local;
@@ -47,12 +50,12 @@ final class ExplainRequests {
 
     Response.Explanation machine(Request.Machine request) {
         return table().named(request.service())
-                .map(service -> machineSteps(service, request.address()))
+                .map(service -> checkAddressAndMachine(service, request.address()))
                 .orElseGet(() -> Steps.none("", request.service()))
                 .explanation();
     }
 
-    private Steps machineSteps(DialedService service, String address) {
+    private Steps checkAddressAndMachine(DialedService service, String address) {
         Steps steps = local.address(service, address);
         local.addMachine(service, steps);
         return steps;
@@ -84,22 +87,33 @@ final class ExplainRequests {
 
     /** @param name of a service, or the URL of a web app */
     private Steps stepsFor(String name, String address) {
+        // An ordinary service of exactly this name wins over a web app with this URL.
         Optional<DialedService> named = table().named(name);
-        // A real service of exactly this name wins over a web app with this URL.
-        boolean isService =
-                named.isPresent() && named.get().service().behindGateway().isEmpty();
-        Optional<DialedService> app = isService ? Optional.empty() : webApp(name);
-        List<ServedIdentity> identities = candidates(name, app.or(() -> named));
+        Optional<DialedService> app =
+                named.filter(ExplainRequests::isOrdinary).isPresent() ? Optional.empty() : webApp(name);
+        if (app.isPresent()) {
+            return loginFailure(name, candidates(name, app)).orElseGet(() -> explainWebApp(app.get()));
+        }
+        List<ServedIdentity> identities = candidates(name, named);
+        return loginFailure(name, identities)
+                .or(() -> named.map(service -> explainService(service, address)))
+                .orElseGet(() -> notFound(name, identities));
+    }
+
+    /** False for a {@linkplain #gatewayEntry gateway entry}. */
+    private static boolean isOrdinary(DialedService service) {
+        return service.service().behindGateway().isEmpty();
+    }
+
+    /** Empty if all these identities can use their networks. */
+    private Optional<Steps> loginFailure(String name, List<ServedIdentity> identities) {
         for (ServedIdentity identity : identities) {
             Optional<String> problem = problems.check(identity);
             if (problem.isPresent()) {
-                return explainDisconnected(identity, name, problem.get());
+                return Optional.of(explainDisconnected(identity, name, problem.get()));
             }
         }
-        if (app.isPresent()) {
-            return explainWebApp(app.get());
-        }
-        return named.map(service -> explainService(service, address)).orElseGet(() -> notFound(name, identities));
+        return Optional.empty();
     }
 
     /** The identities whose login matters. If the service was not found, that is all of them, because a disconnected one may have it. */
@@ -125,9 +139,10 @@ final class ExplainRequests {
 
     private Steps notFound(String name, List<ServedIdentity> identities) {
         String bare = table().owners().qualifier(name).isPresent() ? name.substring(0, name.lastIndexOf('@')) : name;
+        // The user may lack the service, but be allowed to request access to it.
         Optional<Steps> offer = identities.stream()
                 .flatMap(identity -> tunneler.context(identity).stream())
-                .flatMap(ziti -> new TrialDial(ziti, bare, DialSelection.DEFAULT).offerToAsk().stream())
+                .flatMap(ziti -> new TrialDial(ziti, bare, DialSelection.DEFAULT).offerAccessRequest().stream())
                 .findFirst();
         if (offer.isPresent()) {
             return offer.get();
@@ -145,7 +160,8 @@ final class ExplainRequests {
         Steps steps = local.address(service, address);
         boolean hasAddress = !steps.hasFailed();
         local.addMachine(service, steps);
-        Steps all = hasAddress ? dial(service, address).after(steps) : steps;
+        // A problem of this machine does not stop the trial dial, which starts in the tunneler.
+        Steps all = hasAddress ? steps.followedBy(dial(service, address)) : steps;
         service.service()
                 .webUrl()
                 .ifPresent(url -> all.unchecked(
@@ -186,8 +202,9 @@ final class ExplainRequests {
                             "If you want that, restart the tunneler with --allow-name "
                                     + Launcher.quoted(gateway.host()) + "." + MachineSteps.WIDENS);
         }
-        Steps steps = machineSteps(entry.get(), "");
+        Steps steps = checkAddressAndMachine(entry.get(), FIRST_ADDRESS);
         if (entry.get().intercept().isEmpty()) {
+            // No address leads to the gateway, and the steps say why.
             return steps;
         }
         Optional<String> refusal = gatewayRefusal(app, gateway);
@@ -201,7 +218,7 @@ final class ExplainRequests {
                         + AllowList.WEB_USER)
                 .orElse("");
         steps.ok("gateway", "it takes this device's connections, and dials '" + app.name() + "'" + onlyFor);
-        return trial(app, "").explain(false, _ -> {}).after(steps);
+        return steps.followedBy(trial(app, FIRST_ADDRESS).explainUnrecorded());
     }
 
     /** The tunneler leads a web app's host name to the gateway. Its table has an entry for that, named after the app's URL. */
@@ -218,17 +235,20 @@ final class ExplainRequests {
                 .handle((_, failure) -> Optional.ofNullable(failure).map(ZitiException::reasonOf)));
     }
 
-    /** The host gets the address as the service has it, and not its alias on this machine. */
     private TrialDial trial(DialedService service, String address) {
-        String original = service.share().aliases().entrySet().stream()
+        return new TrialDial(
+                tunneler.context(service.identity()).orElseThrow(() -> new CommandFailure("not logged in")),
+                service.service().behindGateway().orElse(service.service().name()),
+                DialSelection.at(withoutAlias(service, address)));
+    }
+
+    /** This machine may know a service by an alias. Its host needs the service's own address. */
+    private static String withoutAlias(DialedService service, String address) {
+        return service.share().aliases().entrySet().stream()
                 .filter(alias -> address.matches("((tcp|udp):)?" + Pattern.quote(alias.getKey()) + ":.*"))
                 .map(alias -> address.replace(alias.getKey(), alias.getValue()))
                 .findFirst()
                 .orElse(address);
-        return new TrialDial(
-                tunneler.context(service.identity()).orElseThrow(() -> new CommandFailure("not logged in")),
-                service.service().behindGateway().orElse(service.service().name()),
-                new DialSelection("", original));
     }
 
     /** The advice if this name leads nowhere, although another network offers such a service. */
