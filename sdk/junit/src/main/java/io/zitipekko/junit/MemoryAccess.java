@@ -98,7 +98,7 @@ final class MemoryAccess implements NetworkAccess {
     public Source<AcceptedDial, CompletionStage<ServiceBinding>> bind(String service, BindOptions options) {
         return Source.<AcceptedDial>queue(Switchboard.MAX_WAITING_DIALS)
                 .map(switchboard::dequeued)
-                .watchTermination((dials, over) -> switchboard.host(this, service, options, dials, over));
+                .watchTermination((dials, over) -> switchboard.bind(this, service, options, dials, over));
     }
 
     @Override

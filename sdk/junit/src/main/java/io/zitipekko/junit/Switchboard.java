@@ -23,10 +23,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ActorSystem;
@@ -38,11 +36,15 @@ final class Switchboard {
     static final int MAX_WAITING_DIALS = 256;
 
     private static final String ROUTER = "memory";
+    private static final String HOST_STOPPED = "the host has stopped listening";
 
     /** As long as a router waits for a host. */
     private static final Duration ACCEPT_TIMEOUT = Duration.ofSeconds(5);
 
     private record Circuit(String service, MemoryAccess dialer, MemoryAccess host, MemoryConnection connection) {}
+
+    /** The hosts among which a dial chooses. */
+    private record HostGroup(String service, Optional<String> instance) {}
 
     private record Host(
             MemoryAccess access,
@@ -66,7 +68,7 @@ final class Switchboard {
     }
 
     private final ActorSystem system;
-    /** Who may dial each service. */
+    /** Who may dial each service: {@code #all}, an identity's name, a person, {@code #role} or {@code group:NAME}. */
     private final Map<String, List<String>> services = new ConcurrentSkipListMap<>();
 
     private final List<Host> hosts = new CopyOnWriteArrayList<>();
@@ -74,7 +76,7 @@ final class Switchboard {
     /** The dials that wait in a host's queue, which drops them silently when its stream ends. */
     private final Map<AcceptedDial, Host> queued = new ConcurrentHashMap<>();
 
-    private final Map<List<?>, AtomicLong> turns = new ConcurrentHashMap<>();
+    private final Map<HostGroup, AtomicLong> roundRobin = new ConcurrentHashMap<>();
     private final AtomicLong dialCount = new AtomicLong();
 
     Switchboard(ActorSystem system) {
@@ -121,7 +123,7 @@ final class Switchboard {
                                 && identity.groups().contains(allowed.substring("group:".length()))));
     }
 
-    CompletionStage<ServiceBinding> host(
+    CompletionStage<ServiceBinding> bind(
             MemoryAccess access,
             String service,
             BindOptions options,
@@ -139,12 +141,16 @@ final class Switchboard {
         var _ = host.whenUnbound().thenRun(() -> hosts.remove(host));
         streamEnded.whenComplete((_, _) -> {
             host.whenUnbound().complete(Done.done());
-            queued.forEach((dial, its) -> {
-                if (its.equals(host)) {
-                    dequeued(dial).refusal().accept("the host has stopped listening");
+            queued.forEach((dial, owner) -> {
+                if (owner.equals(host)) {
+                    dequeued(dial).refusal().accept(HOST_STOPPED);
                 }
             });
         });
+        if (access.hasEnded()) {
+            // end() may have missed this host.
+            host.unbind();
+        }
         return CompletableFuture.completedFuture(host);
     }
 
@@ -206,49 +212,35 @@ final class Switchboard {
         if (fitting.isEmpty()) {
             throw new ZitiException(ZitiException.Kind.NO_HOST, "service '" + service + "' has no host");
         }
-        long turn = turns.computeIfAbsent(List.of(service, options.instance()), _ -> new AtomicLong())
+        long turn = roundRobin
+                .computeIfAbsent(new HostGroup(service, options.instance()), _ -> new AtomicLong())
                 .incrementAndGet();
         return fitting.get((int) (turn % fitting.size()));
     }
 
     /** Completes when the host has accepted. */
     private CompletionStage<Void> offer(Circuit circuit, Host host, AcceptedDial.Details details) {
-        MemoryConnection connection = circuit.connection();
-        CompletableFuture<Void> accepted = new CompletableFuture<>();
-        AtomicBoolean answered = new AtomicBoolean();
-        Consumer<String> refusal = reason -> {
-            if (answered.compareAndSet(false, true)) {
-                ZitiException refused =
-                        new ZitiException("dial of service '" + circuit.service() + "' refused: " + reason);
-                accepted.completeExceptionally(refused);
-                connection.close(refused);
-            }
-        };
-        Supplier<MemoryStage.Opening<Void>> accept = () -> {
-            if (!answered.compareAndSet(false, true)) {
-                throw new IllegalStateException(
-                        "an incoming connection's flow can be materialized once, unless it was refused");
-            }
-            accepted.complete(null);
-            return new MemoryStage.Opening<>(connection.host, accepted);
-        };
+        PendingDial pending = new PendingDial(circuit.service(), circuit.connection());
+        // The caller's roles are read at each use, so nothing has to keep them up to date.
+        Consumer<CompletionStage<?>> keepCaller = _ -> {};
         AcceptedDial dial = new AcceptedDial(
                 details,
                 circuit.dialer()::identity,
-                _ -> {},
-                framing -> Flow.fromGraph(new MemoryStage<>(framing, accept))
+                keepCaller,
+                framing -> Flow.fromGraph(new MemoryStage<>(framing, pending::accept))
                         .mapMaterializedValue(_ -> NotUsed.getInstance()),
-                refusal);
+                pending::refuse);
         queued.put(dial, host);
         if (!host.dials().offer(dial).isEnqueued()) {
             queued.remove(dial);
-            refusal.accept("too many dials are waiting for the application");
+            pending.refuse(
+                    host.dials().isCompleted() ? HOST_STOPPED : "too many dials are waiting for the application");
         } else if (host.options().decidesItself()) {
-            Timers.of(system).once(ACCEPT_TIMEOUT, () -> refusal.accept("the application did not respond in time"));
+            Timers.of(system).once(ACCEPT_TIMEOUT, () -> pending.refuse("the application did not respond in time"));
         } else {
-            accepted.complete(null);
+            pending.succeedEarly();
         }
-        return accepted;
+        return pending.result();
     }
 
     /** Breaks the connections that a change no longer allows. */
