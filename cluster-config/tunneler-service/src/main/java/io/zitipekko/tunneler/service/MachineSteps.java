@@ -18,8 +18,15 @@ import java.util.stream.Stream;
 record MachineSteps(Tunneler tunneler) {
     static final String WIDENS = " The network then gets all that this machine's programs send there.";
 
+    /** All these steps. */
+    Steps check(DialedService service, String address) {
+        Steps steps = checkAddress(service, address);
+        addMachineChecks(service, steps);
+        return steps;
+    }
+
     /** Whether a program that dials this address, or else the service's first one, gets to this service. */
-    Steps address(DialedService service, String address) {
+    Steps checkAddress(DialedService service, String address) {
         DialTable table = tunneler.table();
         Steps steps = Steps.none(service.identity().catalog(), service.name());
         String detour =
@@ -96,7 +103,7 @@ record MachineSteps(Tunneler tunneler) {
     }
 
     /** Adds whether this machine brings a program's connection to the tunneler. */
-    void addMachine(DialedService service, Steps steps) {
+    void addMachineChecks(DialedService service, Steps steps) {
         tunneler.engine()
                 .portUsers(service.name()::equals)
                 .ifPresent(users -> steps.ok("port", "its local port serves " + users));
