@@ -45,14 +45,13 @@ import org.slf4j.LoggerFactory;
  * Every few minutes, a poll is also a <i>review</i>: it lists the routers again, and switches unless the present one pushes and is online.
  *
  * <pre>
- *              a router is found               it pushes its complete state
- *   Polling ---------------------&gt; Connected --------------------------------&gt; Subscribed
- *     ^  ^      it refuses us       |  | ^  ^       a push is missing           |  |
- *     |  '--------------------------'  | |  '-----------------------------------'  |
- *     |            the channel is lost | | a router is found                       |
- *     |                                v |                                         |
- *     '--------------------------- Reconnecting &lt;----------------------------------'
- *       the identity has no router                    the channel is lost
+ *   From                    Event                                  To
+ *   any                     a router is found                      Connected
+ *   Connected               the router pushes its complete state   Subscribed
+ *   Subscribed              a push is missing or malformed         Connected
+ *   Connected               the router refuses the session         Polling
+ *   Connected, Subscribed   the channel is lost                    Reconnecting
+ *   Reconnecting            the identity has no router             Polling
  * </pre>
  *
  * {@link PollSchedule} has the pauses between polls, and {@link RouterReturn} those between attempts to reconnect. While no stream
@@ -108,7 +107,7 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
 
     private record SearchEnded() implements Command {}
 
-    /** A router has answered another part of the context. */
+    /** A dial or a bind has reached a router, so the network is back. */
     private record PathBack() implements Command {}
 
     private record Lost(EdgeChannel channel) implements Command {}
@@ -243,13 +242,13 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
         return this;
     }
 
-    /** If the pushes have begun during this poll, {@link #onChanges} has scheduled the next one already. */
     private void scheduleNextPoll(Polled last) {
-        if (!(state instanceof Subscribed)) {
-            pollAfter(schedule.withoutPushes());
-        } else if (last.wasSubscribed()) {
-            pollAfter(schedule.whilePushed());
+        boolean isSubscribed = state instanceof Subscribed;
+        if (isSubscribed && !last.wasSubscribed()) {
+            // The pushes have begun during this poll, and onChanges has scheduled the next one.
+            return;
         }
+        pollAfter(isSubscribed ? schedule.whilePushed() : schedule.withoutPushes());
     }
 
     private void sendHint(boolean changed, boolean review) {
@@ -347,16 +346,20 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
 
     private Behavior<Command> onLost(Lost lost) {
         if (state instanceof AtRouter present && present.channel() == lost.channel()) {
-            // A router refuses a session by closing the channel before its complete state. If no router has ever
-            // pushed,
-            // silence counts as a refusal too. Only a controller can then help, so the actor polls.
-            boolean hasRefused = state instanceof Connected
-                    && (!schedule.wasEverPushed() || lost.channel().channel().isClosed());
+            boolean hasRefused = wasRefused(lost.channel());
             unsubscribe();
             enter(hasRefused ? new Polling() : new Reconnecting());
             pollAfter(schedule.withoutPushes());
         }
         return this;
+    }
+
+    /**
+     * A router refuses a session by closing the channel before it sends its complete state. Then only a controller can help. A channel that
+     * merely stops responding counts too, if no router has ever pushed.
+     */
+    private boolean wasRefused(EdgeChannel lost) {
+        return state instanceof Connected && (lost.channel().isClosed() || !schedule.wasEverPushed());
     }
 
     /** {@link RouterReturn} is under way exactly while the state is {@code Reconnecting}. */
@@ -437,14 +440,15 @@ final class ChangeFollower extends AbstractBehavior<ChangeFollower.Command> {
                 return;
             }
         }
-        boolean first = !schedule.wasEverPushed();
+        boolean isFirstPushEver = !schedule.wasEverPushed();
         if (state instanceof Connected) {
             pollAfter(schedule.afterCompleteState());
         }
         enter(new Subscribed(channel, changes.index()));
         Hint hint = pushedState.apply(changes);
-        // There is nothing to compare the first state with. The next poll finds what has changed since the first list.
-        if (!first && hint.concernsServices()) {
+        // The streams got their first list from a controller, so the first push has no predecessor to compare with.
+        // The next poll finds any change in between.
+        if (!isFirstPushEver && hint.concernsServices()) {
             boolean alsoIdentity = !routerSendsNotices();
             parts.hints().accept(new Hint(hint.services(), hint.all(), alsoIdentity, push.modelIndex()));
         }

@@ -7,7 +7,7 @@ import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes that have one owner at a time, because they may lie in an array of the {@link BufferPool}. The owner does one of three
+ * A view of bytes that may lie in an array of the {@link BufferPool}, which counts the array's views. Each view has one owner. The owner does one of three
  * things with a body, and does not use it afterwards:
  *
  * <ul>
@@ -16,12 +16,13 @@ import org.jspecify.annotations.Nullable;
  *   <li>It calls {@link #toByteString}. The array then leaves the pool, so code that knows nothing of the pool is safe.
  * </ul>
  *
- * <p>At the last release, the pool wipes the plain text in the array. This class tracks how far that reaches, and
- * {@link #markEncrypted} saves the wipe.
+ * <p>Before the pool reuses an array, it zeroes it up to the end of its plain text. {@link #markNoPlainText} lets it skip that.
+ *
+ * <p>A <i>sealed</i> body is one whole end-to-end encrypted message. The receiver authenticates it, so a direct path may send it outside TLS.
  *
  * <p>A second holder, such as the queue of a socket beside the buffer for retransmissions, gets a body of its own from
  * {@link #share}. The array is free when the last one is released. After a release, any use of the bytes throws.
- * A body that is not pooled needs none of this care, and allows all of it. Not thread-safe.
+ * For an unpooled body all these calls are harmless, so callers need not check. Not thread-safe.
  */
 public final class Body {
     public static final Body EMPTY = of(ByteString.emptyByteString());
@@ -93,7 +94,7 @@ public final class Body {
     }
 
     /** The same bytes, copied to a smaller array if this one is much too long for them. Takes this body over. */
-    public Body inFittingArray() {
+    public Body shrinkArray() {
         requireOwned();
         if (buffer == null || buffer.size == BufferPool.sizeFor(size())) {
             return this;
@@ -120,7 +121,6 @@ public final class Body {
         return buffer != null;
     }
 
-    /** Whether these bytes are one whole end-to-end encrypted message. The receiver authenticates it, so a direct path may send it outside TLS. */
     public boolean isSealed() {
         return sealed;
     }
@@ -128,11 +128,11 @@ public final class Body {
     /** Only the end-to-end cipher calls this. */
     public void markSealed() {
         sealed = true;
-        markEncrypted();
+        markNoPlainText();
     }
 
     /** Says that these bytes are cipher text of any kind, such as TLS records. If the array holds nothing else, the pool need not wipe it. */
-    public void markEncrypted() {
+    public void markNoPlainText() {
         requireOwned();
         if (buffer != null && buffer.hasOneHolder() && coversAllPlainText(buffer)) {
             buffer.plainUntil = 0;

@@ -308,10 +308,10 @@ public final class SocketStage
                 awaitBytes();
             } else {
                 if (tuned) {
-                    bytes.markEncrypted();
+                    bytes.markNoPlainText();
                 }
                 // TLS uses its records up at once, but plain bytes may wait for an acknowledgement.
-                push(out, Loans.lend(tuned ? bytes : bytes.inFittingArray()));
+                push(out, Loans.lend(tuned ? bytes : bytes.shrinkArray()));
                 if (writeFailure != null) {
                     scheduleOnce(Timer.READER, lastBytesTimeout.orElse(LAST_READ_TIMEOUT));
                 }

@@ -76,9 +76,9 @@ class BodyTest {
                 body::writable,
                 body::share,
                 body::toByteString,
-                body::inFittingArray,
+                body::shrinkArray,
                 body::compact,
-                body::markEncrypted,
+                body::markNoPlainText,
                 body::markSealed)) {
             assertThatThrownBy(use::run).hasMessageContaining("after its release");
         }

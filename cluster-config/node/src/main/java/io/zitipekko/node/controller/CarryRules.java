@@ -97,8 +97,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code CONFIRM}: an administrator decides. A deleted service may be just what the restore should bring back.
  * </ul>
  *
- * {@code ifDeleted} and {@code ifCreated} are about what happened after the backup. The other calls of a rule say which value a changed
- * field gets: the backup's, the newer data's, the stricter of the two, or a merge. A change of any field that a rule does not name needs a confirmation.
+ * {@code ifDeleted} and {@code ifCreated} are about what happened after the backup. The other calls say which value a changed field gets:
+ * {@code fromBackup}, {@code fromNewer}, the {@code stricterOf} the two, {@code setIfEither} has it set, or a custom {@code merging}.
+ * Whatever a rule leaves out, be it a deletion, a creation or a field, is {@code CONFIRM}.
  */
 final class CarryRules {
     /** Applied in this order. People come first, because a change of a person also changes their devices. */
@@ -163,7 +164,7 @@ final class CarryRules {
                 grantsAccess(Devices.TYPE)
                         // The rule of its identity decides about a deleted device.
                         .ifDeleted(HARMLESS)
-                        .merging(CarryRules::suspension, "suspendedAt")
+                        .merging(CarryRules::suspendedAtUnlessRevoked, "suspendedAt")
                         .fromBackup("invitation", "loggedOutAt")
                         .fromNewer(TAGS),
                 deniesAccess(Logouts.TYPE)
@@ -179,8 +180,8 @@ final class CarryRules {
                 && models.newer().get(Devices.TYPE, identity.id()).isEmpty();
     }
 
-    /** A suspended device is enabled again with its person. One that was revoked by itself must not be, so it loses that mark. */
-    private static @Nullable Object suspension(Values<Device> values) {
+    /** {@code suspendedAt} marks a device that is enabled again when its person is unblocked. One that was revoked itself loses that mark. */
+    private static @Nullable Object suspendedAtUnlessRevoked(Values<Device> values) {
         return Devices.isRevoked(values.models().newer(), values.backupEntity().id()) ? null : values.backupValue();
     }
 
@@ -260,7 +261,8 @@ final class CarryRules {
                 deniesAccess(KeyReplacements.TYPE).fromNewer("generation"),
                 deniesAccess(RetiredKeys.TYPE),
                 deniesAccess(SpentTokens.TYPE),
-                // The restore ends all tokens that exist. Only a revocation without a time also ends later ones.
+                // A restore invalidates all existing tokens. So only a revocation without issuedBefore must carry over,
+                // because it also covers future tokens.
                 deniesAccess(Revocations.TYPE)
                         .ifCreated((revocation, _) -> carryOverIf(
                                 revocation.type() == Revocation.Type.IDENTITY && revocation.issuedBefore() == null))
@@ -312,8 +314,9 @@ final class CarryRules {
                         .ifCreated((mark, models) ->
                                 carryOverIf(existsAfterRestore(models, Authenticators.TYPE, mark.authenticatorId())
                                         || existsAfterRestore(models, EdgeRouters.TYPE, mark.routerId()))),
-                // The recovery of a restored cluster removes the members that the backup knows, except the restored
-                // one.
+                // The cluster's recovery itself removes the other controllers that the backup knows. So only the
+                // removal
+                // of one that joined later must carry over.
                 deniesAccess(RemovedControllers.TYPE)
                         .ifCreated((removed, models) ->
                                 carryOverIf(!existsAfterRestore(models, Controllers.TYPE, removed.id())))
@@ -374,11 +377,14 @@ final class CarryRules {
                                 "approverRoles")
                         .stricterOf("maxDurationSeconds")
                         .fromBackup("name"),
-                // A policy may select a new check by its attribute.
-                CarryRule.of(PostureChecks.TYPE).ifDeleted(HARMLESS).fromBackup("name", "version"));
+                CarryRule.of(PostureChecks.TYPE)
+                        .ifDeleted(HARMLESS)
+                        // A new check may restrict access, because a policy can select it by its attribute.
+                        .ifCreated(CONFIRM)
+                        .fromBackup("name", "version"));
     }
 
-    /** A policy that has gone with its service comes back with it. */
+    /** If the policy's service was deleted too, an administrator decides about both. Otherwise the policy stays deleted. */
     private static Outcome ofDeletedPolicy(Entity policy, List<String> serviceRoles, Models models) {
         Stream<EntityId> named = serviceRoles.stream()
                 .filter(role -> role.startsWith("@"))
@@ -438,7 +444,8 @@ final class CarryRules {
 
     private static List<CarryRule<?>> settings() {
         return List.of(
-                // A deleted policy had no identities left, and their moves count as changes of the identities.
+                // Only an unused policy can be deleted. An identity's switch to another one is a change of the
+                // identity.
                 grantsAccess(AuthPolicies.TYPE).ifDeleted(HARMLESS).fromBackup("name"),
                 CarryRule.of(SsoProviders.TYPE).fromNewer("clientSecret").fromBackup("name"),
                 deniesAccess(StrictModes.TYPE),

@@ -321,7 +321,7 @@ final class TlsLogic extends TimerGraphStageLogic {
         }
         if (room != null) {
             // All of it, because the pool would wipe the whole array for the sake of its unused end.
-            room.markEncrypted();
+            room.markNoPlainText();
         }
         Body records = filled(room, cipher);
         if (records != null) {
