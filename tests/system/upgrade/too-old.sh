@@ -55,9 +55,9 @@ patience=240 await "the old cluster runs" grep '^ready in' quickstart.log
 stop quickstart
 run_member() { start "$1" "$2" controller run "ha/$1.yml"; } # NAME LAUNCHER
 trust_domain() { openssl x509 -in ha/pki/intermediate-ca/certs/ctrl3.chain.pem -noout -ext subjectAltName | sed -n 's|.*spiffe://\([^/]*\)/.*|\1|p'; }
-members() { "$new" agent cluster list --pid "${pid[$1]}"; }
+members() { "${2:-$new}" agent cluster list --pid "${pid[$1]}"; } # NAME [LAUNCHER]
 for name in ctrl1 ctrl2; do run_member $name "$old"; done
-await "the old controllers run" members ctrl1
+await "the old controllers run" members ctrl1 "$old"
 if timeout 90 "$new" controller run ha/ctrl3.yml >ctrl3.log 2>&1; then fail "the new controller has started"; fi
 grep -E "controller 'ctrl[12]' $advice" ctrl3.log || fail "the new controller does not say why it stops"
 
@@ -69,7 +69,7 @@ run_member ctrl3 "$old"
 member_has() { members ctrl1 | grep -E "$1"; }
 await "the list of members names the old one" member_has "ctrl3 .*$advice"
 await "a new controller logs why" grep -E "controller 'ctrl3' $advice" ctrl1.log
-! members ctrl3 >/dev/null 2>&1 || fail "the old controller has finished its start"
+! members ctrl3 "$old" >/dev/null 2>&1 || fail "the old controller has finished its start"
 stop ctrl3
 run_member ctrl3 "$new"
 await "the upgraded controller runs" members ctrl3
