@@ -57,7 +57,7 @@ public final class AgentCommand {
         @Override
         public void run() {
             Duration limit = DurationOption.read("--timeout", timeout);
-            LocalController controller = LocalController.find(Optional.ofNullable(pid), Optional.ofNullable(id));
+            LocalController controller = LocalController.find(Optional.ofNullable(pid), Optional.ofNullable(id), limit);
             if (sendsPassword()) {
                 controller.requireTrusted(pid != null);
             }

@@ -20,7 +20,7 @@ final class ProcessCommands {
         Invocation.out().println(TerminalText.lines(answer.stripTrailing()));
     }
 
-    @Command(name = "list", description = "List the controllers and routers that run on this machine.")
+    @Command(name = "list", description = "List the controllers, routers and tunnelers that run on this machine.")
     static final class ListNodes implements Runnable {
         @Mixin
         TableOutput output = new TableOutput();
@@ -28,7 +28,8 @@ final class ProcessCommands {
         @Override
         public void run() {
             Table table = new Table("PID", "EXECUTABLE", "TYPE", "ID", "VERSION", "SOCKET");
-            for (AgentProcess node : AgentProcess.all(Duration.ofSeconds(5))) {
+            AgentProcess.Running running = AgentProcess.all(Duration.ofSeconds(5));
+            for (AgentProcess node : running.nodes()) {
                 table.add(
                         Long.toString(node.pid()),
                         node.program(),
@@ -38,6 +39,9 @@ final class ProcessCommands {
                         node.socket().toString());
             }
             output.print(table);
+            running.silent()
+                    .forEach((pid, reason) ->
+                            Invocation.err().println("process " + pid + " did not say which node it is: " + reason));
         }
     }
 

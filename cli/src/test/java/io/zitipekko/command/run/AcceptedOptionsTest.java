@@ -9,6 +9,7 @@ import io.zitipekko.node.agent.AgentSocket;
 import io.zitipekko.node.agent.LocalController;
 import io.zitipekko.node.agent.ProcessInfo;
 import io.zitipekko.node.cluster.MemberCalls;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +49,7 @@ class AcceptedOptionsTest {
 
         try (AgentSocket _ = AgentSocket.open(new ProcessInfo("controller", "no-agent", "v2.1.0"), calls)) {
             assertThatThrownBy(() -> LocalController.find(
-                            Optional.of(ProcessHandle.current().pid()), Optional.of("no-agent")))
+                            Optional.of(ProcessHandle.current().pid()), Optional.of("no-agent"), Duration.ofMinutes(1)))
                     .isInstanceOf(NodeException.class);
         }
     }

@@ -121,7 +121,7 @@ final class AgentConnection implements AutoCloseable {
             while (connection.read(part) == 0) {
                 long left = deadline - System.nanoTime();
                 if (left <= 0) {
-                    throw new InterruptedIOException("no answer within " + GoDuration.text(timeout) + " (--timeout)");
+                    throw new InterruptedIOException("no answer within " + GoDuration.text(timeout));
                 }
                 selector.select(_ -> {}, Math.max(1, left / 1_000_000));
             }

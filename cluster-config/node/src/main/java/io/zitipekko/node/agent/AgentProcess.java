@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,6 +49,25 @@ public final class AgentProcess {
         }
     }
 
+    /**
+     * The processes that have a socket which this user may open.
+     *
+     * @param silent by process id, why it did not say which node it is
+     */
+    public record Running(List<AgentProcess> nodes, SortedMap<Long, String> silent) {
+        /** A silent process may be the wanted one, so a command must not go to another. */
+        List<AgentProcess> requireAll() {
+            if (!silent.isEmpty()) {
+                throw new NodeException("process " + silent.firstKey() + " did not say which node it is: "
+                        + silent.firstEntry().getValue()
+                        + (nodes.isEmpty()
+                                ? "; it may be frozen or overloaded"
+                                : "; retry, or choose another with --pid (running: " + names(nodes) + ")"));
+            }
+            return nodes;
+        }
+    }
+
     private final long pid;
     private final Path socket;
     private final ProcessInfo info;
@@ -71,14 +92,13 @@ public final class AgentProcess {
 
     /** Like {@link #find}. If several match, takes the only router among them. */
     public static AgentProcess findRouter(Filter filter, Duration timeout) {
-        List<AgentProcess> routers = running(ProcessSocket.folder(), filter.pid(), timeout).stream()
+        List<AgentProcess> routers = running(ProcessSocket.folder(), filter.pid(), timeout).requireAll().stream()
                 .filter(one -> filter.matches(one) && one.info.type().equals("router"))
                 .toList();
         return routers.size() == 1 ? routers.getFirst() : find(filter, timeout);
     }
 
-    /** The processes that this user may ask. */
-    public static List<AgentProcess> all(Duration timeout) {
+    public static Running all(Duration timeout) {
         return running(ProcessSocket.folder(), Optional.empty(), timeout);
     }
 
@@ -86,19 +106,23 @@ public final class AgentProcess {
     public static List<AgentProcess> tunnelers(Optional<Long> pid, Duration timeout) {
         return Stream.of(ProcessSocket.SERVICE_FOLDER, ProcessSocket.folder())
                 .filter(Files::isReadable)
-                .flatMap(folder -> running(folder, pid, timeout).stream())
+                .flatMap(folder -> running(folder, pid, timeout).requireAll().stream())
                 .filter(process -> process.info.type().equals(ProcessSocket.TUNNELER))
                 .toList();
     }
 
-    private static List<AgentProcess> running(Path folder, Optional<Long> wanted, Duration timeout) {
-        List<AgentProcess> running = new ArrayList<>();
+    static Running running(Path folder, Optional<Long> wanted, Duration timeout) {
+        Running running = new Running(new ArrayList<>(), new TreeMap<>());
         for (Path file : files(folder)) {
             Matcher name = ProcessSocket.FILE_NAME.matcher(file.getFileName().toString());
             if (name.matches()) {
                 long pid = Long.parseLong(name.group(1));
-                if (wanted.orElse(pid) == pid) {
-                    at(pid, file, timeout).ifPresent(running::add);
+                try {
+                    if (wanted.orElse(pid) == pid) {
+                        at(pid, file, timeout).ifPresent(running.nodes()::add);
+                    }
+                } catch (IOException e) {
+                    running.silent().put(pid, PlainText.of(Explanation.of(e)));
                 }
             }
         }
@@ -106,12 +130,13 @@ public final class AgentProcess {
     }
 
     static AgentProcess find(Path folder, Filter filter, Duration timeout) {
-        List<AgentProcess> running = running(folder, filter.pid(), timeout);
+        List<AgentProcess> running = running(folder, filter.pid(), timeout).requireAll();
         List<AgentProcess> matching = running.stream().filter(filter::matches).toList();
         if (matching.isEmpty()) {
             throw new NodeException("no matching controller or router has an agent socket in " + folder
-                    + (running.isEmpty() ? "" : " (running: " + names(running) + ")")
-                    + ": run this command as the node's user or as root, with the node's TMPDIR");
+                    + (running.isEmpty()
+                            ? ": start it, or run this command as its user or as root, with its TMPDIR"
+                            : ": check --app-id and --pid (running: " + names(running) + ")"));
         }
         if (matching.size() > 1) {
             throw new NodeException("several nodes run here: choose one with "
@@ -130,7 +155,7 @@ public final class AgentProcess {
     }
 
     /** Empty for the socket of another user, and for one that a killed process has left. */
-    private static Optional<AgentProcess> at(long pid, Path socket, Duration timeout) {
+    private static Optional<AgentProcess> at(long pid, Path socket, Duration timeout) throws IOException {
         try {
             JsonNode info = JSON.readTree(AgentConnection.text(socket, timeout, ProcessSocket.INFO));
             return Optional.of(new AgentProcess(
@@ -144,12 +169,6 @@ public final class AgentProcess {
                     timeout));
         } catch (SocketException refused) {
             return Optional.empty();
-        } catch (IOException e) {
-            // It may be the wanted one, so the command must not go to another.
-            throw new NodeException(
-                    "process " + pid + " did not say which node it is: " + PlainText.of(Explanation.of(e))
-                            + "; retry, or choose another with --pid",
-                    e);
         }
     }
 

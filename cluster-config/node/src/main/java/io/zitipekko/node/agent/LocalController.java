@@ -16,11 +16,14 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /** A controller on this machine, which takes calls about its cluster at its {@link ProcessSocket}. Each method blocks. */
 public record LocalController(long pid, Path socket) {
-    private static final Duration FIND_TIMEOUT = Duration.ofSeconds(30);
+    /** A call may take hours, but a process that works says at once which node it is. */
+    private static final Duration MAX_FIND_TIMEOUT = Duration.ofSeconds(30);
 
     /** The controller of a process that the caller has started. Empty until it takes calls. */
     public static Optional<LocalController> running(long pid) {
@@ -33,9 +36,10 @@ public record LocalController(long pid, Path socket) {
      *
      * @throws NodeException if none or several match
      */
-    public static LocalController find(Optional<Long> pid, Optional<String> nodeId) {
+    public static LocalController find(Optional<Long> pid, Optional<String> nodeId, Duration timeout) {
         AgentProcess found = AgentProcess.find(
-                new AgentProcess.Filter(pid, nodeId, Optional.of(ProcessInfo.CONTROLLER)), FIND_TIMEOUT);
+                new AgentProcess.Filter(pid, nodeId, Optional.of(ProcessInfo.CONTROLLER)),
+                Collections.min(List.of(timeout, MAX_FIND_TIMEOUT)));
         return new LocalController(found.pid(), found.socket());
     }
 
@@ -61,7 +65,7 @@ public record LocalController(long pid, Path socket) {
         if (!owner.equals(sender) && !(isChosen && runner.equals(Optional.of(owner.getName())))) {
             throw new NodeException("the password was not sent, because " + socket + " belongs to the user "
                     + owner.getName() + ": run this command as the controller's user"
-                    + (isChosen ? "" : ", or as root with --pid"));
+                    + (isChosen ? "" : ", or as root with --pid " + pid));
         }
     }
 

@@ -20,6 +20,8 @@ import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.channel.message.Results;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.proto.InspectResponse;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -175,6 +177,29 @@ class ProcessSocketTest {
         Files.createSymbolicLink(folder.resolve("gops-agent.3.sock"), FILE);
         assertThatThrownBy(() -> find(folder, null, null, null)).hasMessageContaining("several nodes");
         assertThat(find(folder, 3L, "ctrl1", "controller")).hasToString("controller ctrl1 (process 3)");
+    }
+
+    @Test
+    void aFrozenProcessHidesNoOtherNode(@TempDir Path folder) throws Exception {
+        Files.createSymbolicLink(folder.resolve("gops-agent.2.sock"), FILE);
+        try (ServerSocketChannel silent = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            silent.bind(UnixDomainSocketAddress.of(folder.resolve("gops-agent.1.sock")));
+            // It fails without a timeout, which a busy machine could also cause for the healthy one.
+            Thread.startVirtualThread(() -> {
+                try (SocketChannel request = silent.accept()) {
+                    ProcessRequests.read(request, ProcessSocket.MARK.length + 1);
+                    ProcessRequests.write(request, "{");
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+
+            AgentProcess.Running running = AgentProcess.running(folder, Optional.empty(), Duration.ofMinutes(1));
+
+            assertThat(running.nodes()).extracting(AgentProcess::pid).containsExactly(2L);
+            assertThatThrownBy(running::requireAll)
+                    .hasMessageContainingAll("process 1 did not say", "--pid", "controller ctrl1 (process 2)");
+        }
     }
 
     @Test

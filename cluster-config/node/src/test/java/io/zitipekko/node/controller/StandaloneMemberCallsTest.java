@@ -33,7 +33,8 @@ class StandaloneMemberCallsTest {
                     Optional.of(ProcessHandle.current().pid()),
                     Optional.of(ControllerConfigReader.read(home.controllerFile())
                             .settings()
-                            .nodeId()));
+                            .nodeId()),
+                    Duration.ofMinutes(1));
 
             JsonNode members = answer(lone, new MemberCall.ListMembers());
             assertThat(members).hasSize(1);
