@@ -133,9 +133,15 @@ public final class TrialDial {
         return Optional.empty();
     }
 
-    /** The steps of a dial that sends TLS only if the port suggests it, and whose outcome nobody records. */
-    public Steps explainUnrecorded() {
-        return explain(false, _ -> {});
+    /**
+     * The steps of a web app's dial, whose outcome nobody records. They leave out the trial's own connection and path, because a browser's
+     * requests pass the gateway, which reads them.
+     */
+    public Steps explainBehindGateway() {
+        Steps steps = explain(false, _ -> {});
+        steps.connections(List.of());
+        steps.path("");
+        return steps;
     }
 
     /** Without a dial: the controller's steps, if they end with the offer to ask for the service. */

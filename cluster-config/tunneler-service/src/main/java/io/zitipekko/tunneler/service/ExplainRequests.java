@@ -130,12 +130,30 @@ final class ExplainRequests {
         Steps steps = identities.size() == 1
                 ? Steps.none(identities.getFirst().catalog(), name)
                 : Steps.none(UNKNOWN_IDENTITY, name);
+        Optional<DialedService> atAddress = serviceAt(name);
+        if (atAddress.isPresent()) {
+            return steps.failed(
+                    "name",
+                    "'" + name + "' is an address, and no service's name",
+                    "Run: " + Launcher.typed() + " explain "
+                            + Launcher.quoted(atAddress.get().name()));
+        }
         return steps.failed(
                 "dial-policy",
                 unknown(name),
                 inAnotherNetwork(name)
                         .orElse("'" + Launcher.typed()
                                 + " list services' shows yours. An administrator can add others."));
+    }
+
+    /** The service that has the host name of this address or URL. */
+    private Optional<DialedService> serviceAt(String typed) {
+        String host = WebAppSteps.authority(typed).replaceFirst(":\\d+$", "");
+        return table().services().stream()
+                .filter(service -> service.intercept().stream()
+                        .flatMap(intercept -> intercept.addresses().stream())
+                        .anyMatch(host::equalsIgnoreCase))
+                .findFirst();
     }
 
     /** The advice if this name leads nowhere, although another network offers such a service. */

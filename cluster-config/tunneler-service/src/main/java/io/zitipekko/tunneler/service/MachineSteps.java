@@ -108,9 +108,9 @@ record MachineSteps(Tunneler tunneler) {
                 .portUsers(service.name()::equals)
                 .ifPresent(users -> steps.ok("port", "its local port serves " + users));
         if (!tunneler.status().intercepts()) {
-            steps.ok(
-                    "machine",
-                    "programs must use the proxy, whose address 'status' shows, or a local port from 'forward'");
+            // 'forward' refuses a web app's URL.
+            String orPort = service.service().behindGateway().isEmpty() ? ", or a local port from 'forward'" : "";
+            steps.ok("machine", "programs must use the proxy, whose address 'status' shows" + orPort);
             return;
         }
         MachineProblems found = Foreground.await(tunneler.status().machine(service.name()));

@@ -49,7 +49,8 @@ record WebAppSteps(Tunneler tunneler, LoginProblems problems, ServiceSteps servi
         return authority(url).equals(authority(typed));
     }
 
-    private static String authority(String url) {
+    /** The host and port of a URL or an address, without the default port of HTTPS. */
+    static String authority(String url) {
         return url.toLowerCase(Locale.ROOT)
                 .replaceFirst("(?s)^(?:https?://)?([^/?#]*).*", "$1")
                 .replaceFirst(":" + HTTPS_PORT + "$", "");
@@ -83,7 +84,7 @@ record WebAppSteps(Tunneler tunneler, LoginProblems problems, ServiceSteps servi
                         + AllowList.WEB_USER)
                 .orElse("");
         steps.ok("gateway", "it takes this device's connections, and dials '" + app.name() + "'" + onlyFor);
-        return steps.followedBy(services.trial(app, FIRST_ADDRESS).explainUnrecorded());
+        return steps.followedBy(services.trial(app, FIRST_ADDRESS).explainBehindGateway());
     }
 
     /** Empty if this machine's limits leave the app's host name out. */

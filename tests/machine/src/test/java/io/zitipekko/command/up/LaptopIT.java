@@ -147,6 +147,7 @@ final class LaptopIT {
         until(user, "ping db", 0, "router router1 +[\\d.]+ ms");
         until(user, "list services", 0, "db +db.ziti +7000 +Dial");
         until(user, "explain secret", 1, "does not exist, or no policy");
+        until(user, "explain db.ziti:7000", 1, "Run: .*explain db");
         until(user, "explain db --address db.ziti:22", 1, "belongs to no service");
         until(server, "explain alice db", 0, "Unchecked: the resolver and firewall");
         until(server, "list identities", 0, "router1 .* online");
