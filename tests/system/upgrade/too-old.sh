@@ -27,7 +27,7 @@ start west "$old" router run west.yml --jwt west.jwt
 start laptop "$old" proxy "web:$proxy" -i laptop.json
 dial() { curl -fsS --max-time 10 --noproxy '*' "http://127.0.0.1:$proxy/"; }
 await "the laptop reaches the service" dial
-await "the new status names the old router" status_has "^warning +upgrade .*router 'west'.* refuses anything older"
+await "the new status names the old router" status_has "^warning +upgrade .*router 'west': install [0-9.]+ on the server, and right afterwards at each router"
 
 say "a new router refuses the old controller"
 "$old" edge create edge-router east -o east.jwt >/dev/null
