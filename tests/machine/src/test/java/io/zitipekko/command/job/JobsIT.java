@@ -216,7 +216,7 @@ final class JobsIT {
         assertThat(admin("list identities --all")).doesNotContain("lab-");
         assertThat(folder.resolve("up/identities/job.json")).doesNotExist();
         assertThat(job(token, "up", url, "--join", "lab").finish().output())
-                .contains("has been used already", "in one 'exec -- sh -c'");
+                .contains("has been used already", "in one script under 'exec', or give it several id_tokens");
     }
 
     @Test

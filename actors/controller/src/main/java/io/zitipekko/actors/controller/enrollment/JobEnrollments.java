@@ -233,7 +233,7 @@ public final class JobEnrollments {
                 rule,
                 "it has been used already, and each join needs a new token"
                         + (rule.preset() == JoinRule.Preset.GITLAB
-                                ? ": run the job's commands in one 'exec -- sh -c', or give it several id_tokens"
+                                ? ": put the job's commands in one script under 'exec', or give it several id_tokens"
                                 : ""));
     }
 

@@ -47,11 +47,11 @@ public record LoginBinding(Purpose purpose, Optional<PublicKey> key) {
         if (key.isEmpty()) {
             throw new SsoRefusal(
                     "the login is not bound to this network, as that of an administrator or the portal must be:"
-                            + " use the dashboard, or 'ziti-pekko login --browser'");
+                            + " use the dashboard, or 'login --browser'");
         }
         if (claims.provider().boundOnly()) {
             throw new SsoRefusal("provider '" + claims.provider().name() + "' allows only logins that are bound to this"
-                    + " network: use 'ziti-pekko up' with a browser, or add OpenZiti's tunneler in the portal");
+                    + " network: use ziti-pekko's 'up' with a browser, or add OpenZiti's tunneler in the portal");
         }
     }
 }
