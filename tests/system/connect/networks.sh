@@ -101,11 +101,14 @@ port_leads 15002 other
 port_leads 15003 other
 
 say 'a request goes to the network that the user means'
-refused 'choose one with --network' "$program" request prod --reason test
+refused 'choose one with --network' "$program" request nosuch --reason test
 says 'requests --network other' "$program" request prod@other --reason test
 refused 'network other: ' "$program" request nosuch@other --reason test
 says prod "$program" requests --network other
 says 'No requests' "$program" requests --network work
+
+say 'a name that the machine can only ask for stays with the first network'
+says 'requests --network work' "$program" request prod --reason test
 
 say 'nothing moves while the first network is away'
 stop up
