@@ -1,6 +1,7 @@
 package io.zitipekko.actors.router.link;
 
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.router.NoControllerException;
 import io.zitipekko.actors.router.RefusalReporter;
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.ChannelAcceptor;
@@ -17,6 +18,7 @@ import io.zitipekko.transport.link.LinkHeaders;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.refusal.RefusalLimiter;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.TlsPeer;
 import java.time.InstantSource;
@@ -25,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,15 +75,26 @@ public final class LinkAcceptor implements ChannelAcceptor {
         HelloAnswer answer = judge(hello, peer);
         // A connection can join a link that exists, and no handler looks at its certificate then.
         return answer instanceof HelloAnswer.Accept && hello.headers().bool(ChannelHeaders.IS_GROUPED)
-                ? verified(answer, hello, peer).thenApply(verified -> reported(verified, hello, peer))
+                ? verified(answer, hello, peer)
                 : CompletableFuture.completedFuture(reported(answer, hello, peer));
     }
 
     private CompletionStage<HelloAnswer> verified(HelloAnswer accepted, Hello hello, TlsPeer peer) {
-        return verifier.verify(claimed(hello), leaf(peer))
-                .handle((refusal, failure) -> failure != null
-                        ? new HelloAnswer.Drop("it cannot be verified: " + Explanation.of(failure))
-                        : refusal.<HelloAnswer>map(HelloAnswer.Drop::new).orElse(accepted));
+        return verifier.verify(claimed(hello), leaf(peer)).handle((refusal, failure) -> {
+            HelloAnswer answer = failure != null
+                    ? new HelloAnswer.Drop(unverified(failure))
+                    : refusal.<HelloAnswer>map(HelloAnswer.Drop::new).orElse(accepted);
+            return lacksController(failure) ? answer : reported(answer, hello, peer);
+        });
+    }
+
+    private static String unverified(Throwable failure) {
+        return "it cannot be verified: " + Explanation.of(failure);
+    }
+
+    /** That is no fault of the peer, and so no alert. After a restart, peers often dial before a controller has answered, and then retry. */
+    private static boolean lacksController(@Nullable Throwable failure) {
+        return failure != null && Cause.of(failure) instanceof NoControllerException;
     }
 
     private HelloAnswer reported(HelloAnswer answer, Hello hello, TlsPeer peer) {
@@ -146,8 +160,10 @@ public final class LinkAcceptor implements ChannelAcceptor {
                                         PlainText.of(reason),
                                         more)));
         verifier.verify(claimed, leaf(channel.peer())).whenComplete((refusal, failure) -> {
-            if (failure != null) {
-                refuse(channel, hello, claimed, "it cannot be verified: " + Explanation.of(failure));
+            if (lacksController(failure)) {
+                channel.close("refused: " + unverified(failure));
+            } else if (failure != null) {
+                refuse(channel, hello, claimed, unverified(failure));
             } else if (refusal.isPresent()) {
                 refuse(channel, hello, claimed, refusal.get());
             } else {

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.ControllerPreference;
+import io.zitipekko.actors.router.NoControllerException;
 import io.zitipekko.actors.router.RefusalReporter;
 import io.zitipekko.actors.router.SilentControllers;
 import io.zitipekko.actors.router.datamodel.KnownRouter;
@@ -64,13 +65,15 @@ final class LinkAcceptorTest {
     private final Map<RouterId, KnownRouter> pushed = new ConcurrentHashMap<>();
     private final List<VerifyRouter> asked = new ArrayList<>();
     private final TestProbe<LinkRegistry.Command> registry = kit.createTestProbe(LinkRegistry.Command.class);
+    private final RefusalReporter refusals = new RefusalReporter(new Controllers(), Clock.systemUTC());
+    private volatile boolean connected = true;
     private final LinkAcceptor acceptor = new LinkAcceptor(
             SELF,
             "",
             LinkAcceptorTest::own,
             new RouterVerifier(id -> Optional.ofNullable(pushed.get(id)), new Controllers()),
             registry.ref(),
-            new RefusalReporter(new Controllers(), Clock.systemUTC()),
+            refusals,
             Clock.systemUTC());
 
     @BeforeAll
@@ -191,6 +194,20 @@ final class LinkAcceptorTest {
     }
 
     @Test
+    void aLinkThatComesBeforeAnyControllerIsRefusedWithoutAnAlert() {
+        connected = false;
+
+        assertThat(open("r2", LEAF).reason).contains("no controller connected");
+        assertDropped(headers().bool(ChannelHeaders.IS_GROUPED, true).build(), LEAF);
+        registry.expectNoMessage();
+        assertThat(refusals.count(RefusalReporter.RequestKind.LINK)).isZero();
+
+        connected = true;
+        assertDropped(headers().bool(ChannelHeaders.IS_GROUPED, true).build(), LEAF);
+        assertThat(refusals.count(RefusalReporter.RequestKind.LINK)).isOne();
+    }
+
+    @Test
     void refusesAnUnknownRouter() {
         assertThat(open("r2", LEAF).reason).contains("could not verify");
         registry.expectNoMessage();
@@ -287,6 +304,9 @@ final class LinkAcceptorTest {
         @Override
         public CompletionStage<Message> request(
                 ControllerPreference preference, Lane lane, Message message, Duration timeout) {
+            if (!connected) {
+                return CompletableFuture.failedFuture(new NoControllerException(preference));
+            }
             try {
                 asked.add(VerifyRouter.parseFrom(message.bodyBytes()));
             } catch (com.google.protobuf.InvalidProtocolBufferException e) {
