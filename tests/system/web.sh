@@ -86,7 +86,8 @@ serve gitea 'Starting new Web server' on host1 "$gitea web"
 on host1 "$gitea admin user create --username writer --password writer-secret --email writer@example.com --must-change-password=false" >/dev/null
 serve jupyter 'is running at' on host1 "mkdir lab; cd lab; exec '$apps/python/bin/jupyter' lab --allow-root --no-browser --IdentityProvider.token=secret \
   --ServerApp.allow_remote_access=True --LabApp.news_url= --LabApp.check_for_updates_class=jupyterlab.NeverCheckForUpdate"
-serve who ready on host1 "exec '$apps/python/bin/python' -u $work/bin/web-apps.py"
+# Not every build of Python looks for the CAs where Debian has them.
+serve who ready on host1 "SSL_CERT_FILE=$work/roots.pem exec '$apps/python/bin/python' -u $work/bin/web-apps.py"
 
 enter laptop 'ziti-pekko expose git --on host1 --to 127.0.0.1:3000 --allow group:engineering --web'
 grep -F 'Browsers open it at https://git.net.example.com, ' out
