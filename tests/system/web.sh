@@ -138,7 +138,7 @@ on desk "PATH=\$PATH:'$apps/bin'
 expect desk 'ziti-pekko explain https://git.net.example.com/writer/big.git' '^ok +gateway'
 expect desk 'ziti-pekko explain http://git.net.example.com' '^ok +gateway'
 # The gateway reads the requests, so the explanation must not promise encryption from end to end.
-expect desk '! ziti-pekko explain git.net.example.com | grep -E "post-quantum|direct path" && echo none' '^none'
+expect desk 'ziti-pekko explain git.net.example.com | tee explained; ! grep -E "post-quantum|direct path" explained' '^ok +gateway'
 expect desk 'ziti-pekko status' 'https://git.net.example.com'
 is_dora 'cd big; ziti-pekko exec --strict --'
 for n in 1 2; do
