@@ -173,7 +173,7 @@ final class CarryRules {
                         .fromNewer("at", "reason"));
     }
 
-    /** Whether it is disabled, and its CA or signer would enroll it anew if it were lost. A person's device needs that person's login. */
+    /** Whether it is disabled, and its CA or signer would enroll it again if it were lost. A person's device needs that person's login. */
     private static boolean couldEnrollAgain(Identity identity, Models models) {
         return identity.disabledAt() != null
                 && identity.type().equals(Identities.TYPE_DEFAULT)
@@ -314,9 +314,8 @@ final class CarryRules {
                         .ifCreated((mark, models) ->
                                 carryOverIf(existsAfterRestore(models, Authenticators.TYPE, mark.authenticatorId())
                                         || existsAfterRestore(models, EdgeRouters.TYPE, mark.routerId()))),
-                // The cluster's recovery itself removes the other controllers that the backup knows. So only the
-                // removal
-                // of one that joined later must carry over.
+                // The cluster's recovery itself removes the other controllers that the backup knows.
+                // So only the removal of one that joined later must carry over.
                 deniesAccess(RemovedControllers.TYPE)
                         .ifCreated((removed, models) ->
                                 carryOverIf(!existsAfterRestore(models, Controllers.TYPE, removed.id())))
@@ -444,8 +443,8 @@ final class CarryRules {
 
     private static List<CarryRule<?>> settings() {
         return List.of(
-                // Only an unused policy can be deleted. An identity's switch to another one is a change of the
-                // identity.
+                // Only an unused policy can be deleted.
+                // An identity's switch to another one is a change of the identity.
                 grantsAccess(AuthPolicies.TYPE).ifDeleted(HARMLESS).fromBackup("name"),
                 CarryRule.of(SsoProviders.TYPE).fromNewer("clientSecret").fromBackup("name"),
                 deniesAccess(StrictModes.TYPE),
